@@ -6,8 +6,8 @@
 import { createHash } from 'node:crypto';
 import { blocksOf } from '#content/lessons/minutes.ts';
 import { actionOf } from './actions.ts';
-import { families } from '#drills/catalog.ts';
-import { contentPath } from '#services/content/fetched-content.ts';
+import { families } from '#study/drills/catalog.ts';
+import { contentPath } from '#device/services/content/fetched-content.ts';
 import { compile } from './compile/compile.ts';
 import { allSections, issuesThatApply, type Course } from './course.ts';
 import { certainIssues, despiteGaps } from './gaps.ts';

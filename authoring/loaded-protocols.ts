@@ -1,9 +1,9 @@
 import { failed } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { games } from '#puzzles/games/games.ts';
-import { catalog } from '#protocols/catalog.ts';
-import type { GameResult } from '#puzzles/game.ts';
-import { gameOf } from '#puzzles/load-game.ts';
+import { games } from '#simulation/puzzles/games/games.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import type { GameResult } from '#simulation/puzzles/game.ts';
+import { gameOf } from '#simulation/puzzles/load-game.ts';
 
 /** Loads one entry after the other, because knip’s module loader hands out half-loaded modules if they share imports. */
 async function loaded<Entry>(registry: Readonly<Record<string, () => Promise<Entry>>>) {

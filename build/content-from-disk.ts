@@ -1,4 +1,4 @@
-import { namedContent, type ContentService } from '#services/content/content-service.ts';
+import { namedContent, type ContentService } from '#device/services/content/content-service.ts';
 import type { CompiledFile } from '#authoring/build-content.ts';
 import { issueReport } from '#authoring/verdict.ts';
 import { compiledContent } from './compiled-content.ts';

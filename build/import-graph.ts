@@ -74,7 +74,7 @@ export function importsInText(from: string, text: string): readonly Import[] {
   ];
 }
 
-/** Turns `#ui/styles/icon.tsx` into `src/view/ui/styles/icon.tsx`, as `package.json` says. The names of packages stay as they are. */
+/** Turns `#view/ui/styles/icon.tsx` into `src/view/ui/styles/icon.tsx`, as `package.json` says. The names of packages stay as they are. */
 function target(from: string, specifier: string): string {
   if (specifier.startsWith('.')) return join(from, '..', specifier).replaceAll('\\', '/');
   const [, folder = '', file = ''] = /^(#[^/]+)\/(.+)$/.exec(specifier) ?? [];

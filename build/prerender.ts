@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type * as Renderer from '#app/render.tsx';
+import type * as Renderer from '#view/app/render.tsx';
 import type { ClientBundle } from './client-bundle.ts';
 import type { DiskContent } from './content-from-disk.ts';
 import { stylesheetOf } from './critical-css.ts';

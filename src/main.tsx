@@ -1,3 +1,3 @@
-import { start } from '#app/start.tsx';
+import { start } from '#view/app/start.tsx';
 
 void start();

@@ -1,4 +1,4 @@
-import { sampleRun } from '#assessment/kinds/samples.ts';
+import { sampleRun } from '#study/assessment/kinds/samples.ts';
 import { ok } from '#base/result.ts';
 import type { Picked } from '#content/actions/options.ts';
 import type { AskOf } from '#content/lessons/step.ts';

@@ -1,6 +1,6 @@
 import type { DesignLink, DesignPage, DesignPages, QuestionPages } from '#content/compiled.ts';
 import type { Change } from '#content/simulations/design.ts';
-import { designModels } from '#design/catalog.ts';
+import { designModels } from '#simulation/design/catalog.ts';
 import { allSections, type Course } from '../course.ts';
 import { citedBy, meaningsIn, written } from './taken-over.ts';
 import { toldOutages } from './told-outages.ts';

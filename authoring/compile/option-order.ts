@@ -1,4 +1,4 @@
-import { withReferringLast } from '#assessment/last-options.ts';
+import { withReferringLast } from '#study/assessment/last-options.ts';
 import { hashText, randomFrom, shuffled } from '#base/random.ts';
 import { actionOf } from '../actions.ts';
 import type { Course } from '../course.ts';

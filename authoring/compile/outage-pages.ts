@@ -1,6 +1,6 @@
 import type { OutagePage, OutagePages, OutageSummary } from '#content/compiled.ts';
-import { setUpPath } from '#design/paths.ts';
-import { completeSettings } from '#design/settings.ts';
+import { setUpPath } from '#simulation/design/paths.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 import { allCards, sectionsOf, type Course } from '../course.ts';
 import { loadedModels } from '../lint/loaded-models.ts';
 import { withoutFigure } from './card-figures.ts';

@@ -1,4 +1,4 @@
-import { withReferringLast } from '#assessment/last-options.ts';
+import { withReferringLast } from '#study/assessment/last-options.ts';
 import { hashText, randomFrom, shuffled } from '#base/random.ts';
 
 /** The same seed always gives the same order. An option that refers to the others stays last. */

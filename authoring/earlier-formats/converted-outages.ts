@@ -2,8 +2,8 @@
 import type { PlayedMoment } from '#content/compiled.ts';
 import type { Incident } from '#content/simulations/design.ts';
 import type { FramedOutage } from '#content/outages/framed-outage.ts';
-import { answersFor } from '#design/answers.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import { incidentSetUp, withstands } from './incident-set-up.ts';
 
 /** The remedy comes last here, because its question may refer to the frames. */

@@ -1,9 +1,9 @@
 /** Turns what the report of an incident says into a set-up, and judges changes against the faults that struck. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { faultsNeeded, type DesignAnswer } from '#design/answers.ts';
-import { MOST_FAULTS } from '#design/faults.ts';
-import type { DesignModel, SettingValues, SetUp } from '#design/model.ts';
-import { checkedSettings } from '#design/settings.ts';
+import { faultsNeeded, type DesignAnswer } from '#simulation/design/answers.ts';
+import { MOST_FAULTS } from '#simulation/design/faults.ts';
+import type { DesignModel, SettingValues, SetUp } from '#simulation/design/model.ts';
+import { checkedSettings } from '#simulation/design/settings.ts';
 
 export interface IncidentFacts {
   readonly question: string;

@@ -1,11 +1,11 @@
 /** Puts the quotes of a simulation into the present words. One that means nothing stays, and running it reports that. */
 import type { Simulation } from '#content/simulations/simulation.ts';
-import { simulate } from '#figures/runs/simulate.ts';
-import { exampleOf } from '#protocols/kit/variation.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { moves } from '#simulator/moves.ts';
-import { scriptLine } from '#simulator/script-line.ts';
-import { anyFault } from '#simulator/scripted-faults.ts';
+import { simulate } from '#view/figures/runs/simulate.ts';
+import { exampleOf } from '#simulation/protocols/kit/variation.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
+import { anyFault } from '#simulation/simulator/scripted-faults.ts';
 import { catalogEntries } from '../loaded-protocols.ts';
 import { phrasesMeant, presentName } from './quotes.ts';
 

@@ -1,4 +1,4 @@
-import { situationsOf } from '#assessment/twins.ts';
+import { situationsOf } from '#study/assessment/twins.ts';
 import type { Figure } from '#content/figures/figure.ts';
 import { countWords } from '#content/text/markup.ts';
 import { blocksOf, proseOf } from '#content/lessons/minutes.ts';

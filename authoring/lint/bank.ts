@@ -1,5 +1,5 @@
-import { CHECK_ITEMS } from '#assessment/check-size.ts';
-import { situationsOf } from '#assessment/twins.ts';
+import { CHECK_ITEMS } from '#study/assessment/check-size.ts';
+import { situationsOf } from '#study/assessment/twins.ts';
 import { counted } from '#base/counted.ts';
 import { checkFolderOf, itemsOf, sectionsOf, type CourseModule } from '../course.ts';
 import { type ContentIssue, issueAt, issueIf, withRemedy } from '../issue.ts';

@@ -1,6 +1,6 @@
 import { citationsIn } from '#content/text/markup.ts';
-import { designModels } from '#design/catalog.ts';
-import type { SettingValues } from '#design/model.ts';
+import { designModels } from '#simulation/design/catalog.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
 import { incidentSetUp } from '../earlier-formats/incident-set-up.ts';
 import { asFlaw, asStyle, issueIf, partAt, type ContentIssue } from '../issue.ts';
 import type { Rule } from './known.ts';

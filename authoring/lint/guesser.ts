@@ -1,4 +1,4 @@
-import { rightIds } from '#assessment/kinds/options.ts';
+import { rightIds } from '#study/assessment/kinds/options.ts';
 import type { Item, Option } from '#content/questions/item.ts';
 import { plainText } from '#content/text/markup.ts';
 import { meaningfulWords } from '../meaningful-words.ts';

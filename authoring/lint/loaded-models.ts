@@ -1,5 +1,5 @@
-import { designModels } from '#design/catalog.ts';
-import type { DesignModel } from '#design/model.ts';
+import { designModels } from '#simulation/design/catalog.ts';
+import type { DesignModel } from '#simulation/design/model.ts';
 
 /** A rule cannot wait, so the design models are loaded beforehand. */
 export const loadedModels: readonly DesignModel[] = await Promise.all(

@@ -1,4 +1,4 @@
-import { situationsOf } from '#assessment/twins.ts';
+import { situationsOf } from '#study/assessment/twins.ts';
 import { sectionsOf, type CourseModule } from '../course.ts';
 import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf } from '../issue.ts';
 import { blocksOf, isExperiment, proseWords } from '#content/lessons/minutes.ts';

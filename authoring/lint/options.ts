@@ -1,7 +1,7 @@
-import type { ForAuthors } from '#assessment/item-rules.ts';
-import { forAuthors } from '#assessment/kinds.ts';
-import { refersToOthers } from '#assessment/last-options.ts';
-import type { AnswerForm } from '#assessment/response.ts';
+import type { ForAuthors } from '#study/assessment/item-rules.ts';
+import { forAuthors } from '#study/assessment/kinds.ts';
+import { refersToOthers } from '#study/assessment/last-options.ts';
+import type { AnswerForm } from '#study/assessment/response.ts';
 import { allItems, allSections, type Course } from '../course.ts';
 import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf, withRemedy, partAt } from '../issue.ts';
 import type { Item, Option } from '#content/questions/item.ts';

@@ -1,7 +1,7 @@
 import { citationsIn } from '#content/text/markup.ts';
 import { wireName } from '#content/outages/outage-diagram.ts';
 import type { DiagramLook, Outage, OutageMoment } from '#content/outages/outage.ts';
-import { checkedSettings } from '#design/settings.ts';
+import { checkedSettings } from '#simulation/design/settings.ts';
 import type { Course } from '../course.ts';
 import type { OutageFile } from '../earlier-formats/outage-file.ts';
 import { issueIf, partAt, type ContentIssue, type Located, asStyle } from '../issue.ts';

@@ -1,5 +1,5 @@
 import { asFlaw, issueAt } from '../issue.ts';
-import { runOfRecord } from '#figures/transcript/run-of-record.ts';
+import { runOfRecord } from '#view/figures/transcript/run-of-record.ts';
 import { unknownQuotationsIn } from '../parse/quoted-facts.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Rule } from './known.ts';

@@ -1,6 +1,6 @@
 import { failed } from '#base/result.ts';
 import type { RunSimulation } from './simulated-runs.ts';
-import { simulate } from '#figures/runs/simulate.ts';
+import { simulate } from '#view/figures/runs/simulate.ts';
 import { catalogEntries } from '../loaded-protocols.ts';
 
 /** Runs a simulation of the content. */

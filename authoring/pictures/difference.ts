@@ -4,8 +4,8 @@ import { hashText } from '#base/random.ts';
 import type { PictureDifference } from '#content/questions/item.ts';
 import { idOfPart, listsOf, type Part } from '#content/figures/picture-changes.ts';
 import type { Picture } from '#content/figures/picture.ts';
-import { isTable } from '#figures/pictures/lay-out.ts';
-import { canonicalJson } from '#simulator/digest.ts';
+import { isTable } from '#view/figures/pictures/lay-out.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { cellInWords, partInWords } from './part-words.ts';
 
 interface Change {

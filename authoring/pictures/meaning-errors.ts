@@ -1,7 +1,7 @@
 /** Finds the parts of a picture that contradict each other, such as a wire to a node that is not there. */
 import { counted } from '#base/counted.ts';
 import type { Picture, PictureOf, StepPicture } from '#content/figures/picture.ts';
-import { idsInRow } from '#figures/pictures/network-places.ts';
+import { idsInRow } from '#view/figures/pictures/network-places.ts';
 import { quoted } from '../parse/schema-words.ts';
 import { idsIn, notAmong } from './change-errors.ts';
 

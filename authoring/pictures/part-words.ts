@@ -1,8 +1,8 @@
 /** Names one part of a picture in words, as in “A to B: prepare 4”. */
 import { listsOf, type Part } from '#content/figures/picture-changes.ts';
 import type { Picture } from '#content/figures/picture.ts';
-import type { Row } from '#figures/pictures/table-layout.ts';
-import { cellWords, logWords } from '#figures/pictures/table-words.ts';
+import type { Row } from '#view/figures/pictures/table-layout.ts';
+import { cellWords, logWords } from '#view/figures/pictures/table-words.ts';
 
 const joined = (between: string, words: readonly unknown[]): string => words.filter(Boolean).join(between);
 

@@ -2,7 +2,7 @@
 import type { Point } from '#content/figures/drawing.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
 import type { Target } from '#content/lessons/step.ts';
-import { collisionsIn, overlap } from '#figures/pictures/collisions.ts';
+import { collisionsIn, overlap } from '#view/figures/pictures/collisions.ts';
 import {
   type Canvas,
   closeTargets,
@@ -11,9 +11,9 @@ import {
   layOut,
   NARROW_PX,
   type Table,
-} from '#figures/pictures/lay-out.ts';
-import { LEAST_TARGET_PX, USUAL_PX } from '#figures/pictures/sketch.ts';
-import { layOutTable } from '#figures/pictures/table-layout.ts';
+} from '#view/figures/pictures/lay-out.ts';
+import { LEAST_TARGET_PX, USUAL_PX } from '#view/figures/pictures/sketch.ts';
+import { layOutTable } from '#view/figures/pictures/table-layout.ts';
 import { quoted } from '../parse/schema-words.ts';
 
 const ADVICE: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 /** Finds what can still be examined of a faulty picture, so that one fault does not hide the others. */
 import { hasKind, listsOf } from '#content/figures/picture-changes.ts';
 import { picture as pictureSchema, type Picture, type StepPicture } from '#content/figures/picture.ts';
-import { isTable } from '#figures/pictures/lay-out.ts';
+import { isTable } from '#view/figures/pictures/lay-out.ts';
 import { breaksPicture } from '../gaps.ts';
 import { salvage } from '../parse/salvage.ts';
 import { meaningErrors } from './meaning-errors.ts';

@@ -1,12 +1,12 @@
 import type { Claim, Round } from '#content/puzzles/puzzle.ts';
-import { finalBoard, messagePhrase } from '#figures/play/final-board.ts';
-import { sceneryOf } from '#figures/stage/scenery.ts';
-import { targetsOn } from '#figures/stage/target-words.ts';
-import { testOf } from '#puzzles/condition.ts';
-import type { Game } from '#puzzles/game.ts';
-import { entryFor, reasonFor } from '#puzzles/judge.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { finalBoard, messagePhrase } from '#view/figures/play/final-board.ts';
+import { sceneryOf } from '#view/figures/stage/scenery.ts';
+import { targetsOn } from '#view/figures/stage/target-words.ts';
+import { testOf } from '#simulation/puzzles/condition.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { entryFor, reasonFor } from '#simulation/puzzles/judge.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
 
 /** The try of a claim must fail, and the facts that the claim names must be on the board where the try ends. */

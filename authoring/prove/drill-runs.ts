@@ -3,16 +3,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { assert } from '#base/assert.ts';
-import { createHarmFinder, type HarmFinder } from '#design/harm-finder.ts';
-import type { AnyHarmSearch, DesignModel } from '#design/model.ts';
-import { cassandraModel } from '#design/models/cassandra/model.ts';
-import { lockModel } from '#design/models/lock/model.ts';
-import { postgresqlModel } from '#design/models/postgresql/model.ts';
-import { retryModel } from '#design/models/retry/model.ts';
-import { completeSettings } from '#design/settings.ts';
-import type { StoredRuns } from '#drills/designs/stored-run.ts';
-import { setUpsOfSubject, type DrillSubject, type SubjectThreat } from '#drills/designs/subject.ts';
-import { cassandraSubject, lockSubject, postgresSubject, retrySubject } from '#drills/designs/subjects.ts';
+import { createHarmFinder, type HarmFinder } from '#simulation/design/harm-finder.ts';
+import type { AnyHarmSearch, DesignModel } from '#simulation/design/model.ts';
+import { cassandraModel } from '#simulation/design/models/cassandra/model.ts';
+import { lockModel } from '#simulation/design/models/lock/model.ts';
+import { postgresqlModel } from '#simulation/design/models/postgresql/model.ts';
+import { retryModel } from '#simulation/design/models/retry/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import type { StoredRuns } from '#study/drills/designs/stored-run.ts';
+import { setUpsOfSubject, type DrillSubject, type SubjectThreat } from '#study/drills/designs/subject.ts';
+import { cassandraSubject, lockSubject, postgresSubject, retrySubject } from '#study/drills/designs/subjects.ts';
 
 export const drillRunsPath = 'src/study/drills/designs/stored-runs.json';
 

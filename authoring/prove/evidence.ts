@@ -2,16 +2,16 @@
  * A search that finds no harm proves nothing if its bounds are so tight that nothing can happen. So every proof comes
  * with two runs within the same bounds: in one the protocol does its job, and in the other a weakened version breaks.
  */
-import { isSameMove, movesWithin, runTo } from '#lab/unlucky-run.ts';
-import type { CatalogEntry, Example, Observed } from '#protocols/kit/catalog-entry.ts';
-import { exampleOf, type Variation } from '#protocols/kit/variation.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { brokenInvariant } from '#simulator/checkers/invariants.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { search, type SearchResult } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import type { World } from '#simulator/world.ts';
+import { isSameMove, movesWithin, runTo } from '#simulation/lab/unlucky-run.ts';
+import type { CatalogEntry, Example, Observed } from '#simulation/protocols/kit/catalog-entry.ts';
+import { exampleOf, type Variation } from '#simulation/protocols/kit/variation.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { search, type SearchResult } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 type AnyExample = Example<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;

@@ -1,12 +1,12 @@
 /** The checks of a guide that need no search. */
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
-import { isHighlighted } from '#figures/timeline/ending.ts';
-import { hasTimeline, storyOf } from '#figures/timeline/story.ts';
-import { conditionErrors, liveErrors } from '#puzzles/condition.ts';
-import type { Game } from '#puzzles/game.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import { canonicalJson, digestText, hash64 } from '#simulator/digest.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { isHighlighted } from '#view/figures/timeline/ending.ts';
+import { hasTimeline, storyOf } from '#view/figures/timeline/story.ts';
+import { conditionErrors, liveErrors } from '#simulation/puzzles/condition.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { canonicalJson, digestText, hash64 } from '#simulation/simulator/digest.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 import { issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 
 /** Rewording these keys doesn't change what the solver finds. */

@@ -1,7 +1,7 @@
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
-import { MOST_STATES } from '#puzzles/prove.ts';
-import { search } from '#simulator/search.ts';
+import { MOST_STATES } from '#simulation/puzzles/prove.ts';
+import { search } from '#simulation/simulator/search.ts';
 import { type ContentIssue, issueAt, type Located } from '../issue.ts';
 import { gameFor } from '../loaded-protocols.ts';
 

@@ -1,7 +1,7 @@
 /** Finds every position that can follow a round's opening, and how far each is from the goal. */
-import type { RoundInPlay } from '#puzzles/round-in-play.ts';
-import { testOf } from '#puzzles/condition.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
+import { testOf } from '#simulation/puzzles/condition.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { gameFor } from '../loaded-protocols.ts';
 
 export interface Position {

@@ -1,12 +1,12 @@
 /** Describes the check of a guide for its author. */
 import { groupedBy } from '#base/grouped-by.ts';
-import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import type { RoundInPlay } from '#puzzles/round-in-play.ts';
-import { factsAt } from '#puzzles/guide/facts.ts';
-import type { Tap } from '#puzzles/guide/taps.ts';
-import { moveSentences } from '#puzzles/prove.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import { lastMoveWords } from '#view/figures/play/last-move-words.ts';
+import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
+import { factsAt } from '#simulation/puzzles/guide/facts.ts';
+import type { Tap } from '#simulation/puzzles/guide/taps.ts';
+import { moveSentences } from '#simulation/puzzles/prove.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import type { Position } from './position-graph.ts';
 import { isFalseAlarm, shareOf, type GuideCheck, type JudgedMove } from './prove-guide.ts';
 import { hopefulNodes, type TapNode } from './tap-graph.ts';

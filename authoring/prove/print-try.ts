@@ -1,12 +1,12 @@
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { claimBoard } from '#figures/play/claim-board.ts';
-import { quotableEvidence } from '#figures/play/final-board.ts';
-import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import { targetsOn } from '#figures/stage/target-words.ts';
-import type { Game } from '#puzzles/game.ts';
-import { reasonFor } from '#puzzles/judge.ts';
-import { moveSentences } from '#puzzles/prove.ts';
-import { lastState } from '#simulator/replay.ts';
+import { claimBoard } from '#view/figures/play/claim-board.ts';
+import { quotableEvidence } from '#view/figures/play/final-board.ts';
+import { lastMoveWords } from '#view/figures/play/last-move-words.ts';
+import { targetsOn } from '#view/figures/stage/target-words.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { reasonFor } from '#simulation/puzzles/judge.ts';
+import { moveSentences } from '#simulation/puzzles/prove.ts';
+import { lastState } from '#simulation/simulator/replay.ts';
 
 /** Describes a round's good try and the board on which it ends, from what is written and without a search. */
 export function tryLines(game: Game, round: Round, hides: readonly string[] | undefined): readonly string[] {

@@ -1,10 +1,10 @@
 /** Checks a round's guide against every position. It's slow, so its result is stored with the proof. */
 import type { GuideProof, Mistake } from '#content/puzzles/puzzle-guide.ts';
-import type { RoundInPlay } from '#puzzles/round-in-play.ts';
-import { exampleMistake, mistakeAfter } from '#puzzles/guide/mistakes.ts';
-import { runScript } from '#puzzles/guide/script.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
+import { exampleMistake, mistakeAfter } from '#simulation/puzzles/guide/mistakes.ts';
+import { runScript } from '#simulation/puzzles/guide/script.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { guideDigest } from './guide-issues.ts';
 import { positionGraph, type Position, type PositionGraph } from './position-graph.ts';
 import { tapGraph, type TapGraph } from './tap-graph.ts';

@@ -3,9 +3,9 @@
  * its result is stored in the puzzle's file, and the build only replays the stored solution.
  */
 import type { Round, Trap, Truth } from '#content/puzzles/puzzle.ts';
-import type { SearchProgress } from '#simulator/search.ts';
-import type { Game } from '#puzzles/game.ts';
-import { proveInSlices, proveTrapInSlices, type ProofResult } from '#puzzles/prove.ts';
+import type { SearchProgress } from '#simulation/simulator/search.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { proveInSlices, proveTrapInSlices, type ProofResult } from '#simulation/puzzles/prove.ts';
 
 export interface TriedTrap {
   readonly trap: Trap;

@@ -1,5 +1,5 @@
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { moveSentences } from '#puzzles/prove.ts';
+import { moveSentences } from '#simulation/puzzles/prove.ts';
 import type { Course } from '../course.ts';
 import { type ContentIssue, issueIf } from '../issue.ts';
 import { gameFor } from '../loaded-protocols.ts';

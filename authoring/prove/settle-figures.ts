@@ -4,9 +4,9 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { DEVICE_LIMIT } from '#figures/proof/figure-question.ts';
-import type { StoredAnswer } from '#figures/proof/stored-answer.ts';
-import { answerOf } from '#protocols/kit/search-answer.ts';
+import { DEVICE_LIMIT } from '#view/figures/proof/figure-question.ts';
+import type { StoredAnswer } from '#view/figures/proof/stored-answer.ts';
+import { answerOf } from '#simulation/protocols/kit/search-answer.ts';
 import { evidenceErrors, findEvidence, isHarmful, replayed, runText, searchFor, type Evidence } from './evidence.ts';
 import { figureClaims, fingerprintOf, type FigureClaim } from './figure-claims.ts';
 

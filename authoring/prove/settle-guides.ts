@@ -1,7 +1,7 @@
 /** Checks the guides of one puzzle for `npm run prove`, and prints what it finds. */
 import type { GuideProof } from '#content/puzzles/puzzle-guide.ts';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
-import { startOf } from '#puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
 import { issueLine } from '../issue.ts';
 import { gameFor } from '../loaded-protocols.ts';
 import { withSharedGuide } from '../shared-guide.ts';

@@ -1,6 +1,6 @@
 /** Computes the queues whose results are missing or stale, and writes the answers that they decide into the steps. */
 import { resolve } from 'node:path';
-import { canonicalJson } from '#simulator/digest.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { issueLine, type ContentIssue } from '../issue.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { parseJson, type ContentFile } from '../parse/parse-json.ts';

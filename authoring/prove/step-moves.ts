@@ -1,14 +1,14 @@
 /** Tries every way to spend the few moves of a step. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { arrivals } from '#figures/play/final-board.ts';
-import { boardMoves } from '#puzzles/board-moves.ts';
-import { replyTo, standingAfter, stepBoard, stepPlay } from '#figures/play/step-play.ts';
-import { factNames } from '#figures/board/tags.ts';
-import { conditionErrors, testOf } from '#puzzles/condition.ts';
-import type { Game } from '#puzzles/game.ts';
-import { startOf } from '#puzzles/start.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import { arrivals } from '#view/figures/play/final-board.ts';
+import { boardMoves } from '#simulation/puzzles/board-moves.ts';
+import { replyTo, standingAfter, stepBoard, stepPlay } from '#view/figures/play/step-play.ts';
+import { factNames } from '#view/figures/board/tags.ts';
+import { conditionErrors, testOf } from '#simulation/puzzles/condition.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { gameFor } from '../loaded-protocols.ts';
 import { remembered } from '../remembered.ts';
 

@@ -1,10 +1,10 @@
 /** Plays a round with only the buttons that its board shows, and stops at every explained mistake. */
-import type { RoundInPlay } from '#puzzles/round-in-play.ts';
-import { testOf } from '#puzzles/condition.ts';
-import { choicesIn, offerAt } from '#puzzles/guide/offer.ts';
-import { tapOf, type Tap } from '#puzzles/guide/taps.ts';
-import type { MovePath } from '#puzzles/play.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
+import { testOf } from '#simulation/puzzles/condition.ts';
+import { choicesIn, offerAt } from '#simulation/puzzles/guide/offer.ts';
+import { tapOf, type Tap } from '#simulation/puzzles/guide/taps.ts';
+import type { MovePath } from '#simulation/puzzles/play.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { reducerOf } from './position-graph.ts';
 
 export interface TapNode {

@@ -1,6 +1,6 @@
 /** The figures and curves of a queue: from a formula where there is one, and otherwise from runs with many seeds. */
 import { hashText } from '#base/random.ts';
-import { canonicalJson } from '#simulator/digest.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { exactFigures, plainFigures, type Figures } from './formulas.ts';
 import type { QueueParameters, QueueResult } from './queues-file.ts';
 import { runQueue, STALL_FROM_MS, type Counts, type QueueRun } from './simulation.ts';

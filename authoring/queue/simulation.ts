@@ -3,7 +3,7 @@
  * skipping cost nothing, and a worker is no slower when the queue is long.
  */
 import { randomFrom, type Random } from '#base/random.ts';
-import { Heap } from '#simulator/heap.ts';
+import { Heap } from '#simulation/simulator/heap.ts';
 import type { QueueParameters } from './queues-file.ts';
 
 export const STALL_FROM_MS = 20_000;

@@ -4,7 +4,7 @@
  */
 import { hashText } from '#base/random.ts';
 import type { ReleasedKind } from '#content/ledger.ts';
-import { canonicalJson } from '#simulator/digest.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 

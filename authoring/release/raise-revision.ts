@@ -1,5 +1,5 @@
 import { majorOf, revisionOf } from '#content/revision.ts';
-import { canonicalJson } from '#simulator/digest.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
 import type { Located } from '../issue.ts';
 import { valueAt } from '../json-path.ts';
 import type { Revised } from './releases.ts';

@@ -2,16 +2,16 @@
  * The page `/dev/` of `npm run dev`. It lists every question, card, step, figure and puzzle by its id, and `/dev/<id>` shows
  * one of them in each state that matters to its author. Only the development server knows this page.
  */
-import '#app/styles.ts';
+import '#view/app/styles.ts';
 import { contentFiles } from 'virtual:content';
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
-import { prerenderServices } from '#app/prerender-services.ts';
-import { fetchedContent } from '#services/content/fetched-content.ts';
-import { ServicesContext } from '#services/services.ts';
-import { FindField } from '#features/page/find-field.tsx';
-import { References } from '#features/reading/references.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { prerenderServices } from '#view/app/prerender-services.ts';
+import { fetchedContent } from '#device/services/content/fetched-content.ts';
+import { ServicesContext } from '#device/services/services.ts';
+import { FindField } from '#view/features/page/find-field.tsx';
+import { References } from '#view/features/reading/references.tsx';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { CONTENT_CHANGED } from '../dev/content-changed.ts';
 import { kinds, listPreviews, type Preview } from './list-previews.tsx';
 import styles from './preview.module.css';

@@ -6,12 +6,12 @@ import { rulesOf } from '#content/actions/actions.ts';
 import type { ModuleContent } from '#content/compiled.ts';
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
 import { isJudged } from '#content/lessons/step-answers.ts';
-import { References } from '#features/reading/references.tsx';
-import { createLessonModel } from '#screens/lesson/lesson-model.ts';
-import type { StepAnswer } from '#screens/lesson/lesson-state.ts';
-import type { Exits } from '#screens/lesson/step/step-frame.tsx';
-import { StepView } from '#screens/lesson/step/step-view.tsx';
-import type { Services } from '#services/services.ts';
+import { References } from '#view/features/reading/references.tsx';
+import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
+import type { StepAnswer } from '#view/screens/lesson/lesson-state.ts';
+import type { Exits } from '#view/screens/lesson/step/step-frame.tsx';
+import { StepView } from '#view/screens/lesson/step/step-view.tsx';
+import type { Services } from '#device/services/services.ts';
 
 interface StepPreviewProps {
   readonly services: Services;

@@ -35,7 +35,8 @@ test('a circle of types is found as well', () => {
   check(
     {
       'src/view/ui/child.tsx': "import type { Props } from './parent.tsx';\nexport const Child = (_: Props) => null;",
-      'src/view/ui/parent.tsx': "import { Child } from '#ui/child.tsx';\nexport type Props = { child: typeof Child };",
+      'src/view/ui/parent.tsx':
+        "import { Child } from '#view/ui/child.tsx';\nexport type Props = { child: typeof Child };",
     },
     ['src/view/ui/child.tsx → src/view/ui/parent.tsx → src/view/ui/child.tsx'],
   );

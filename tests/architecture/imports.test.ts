@@ -94,11 +94,11 @@ test.each([
 });
 
 test.each([
-  ['src/view/screens/today/a.ts', "import { a } from '#design/catalog.ts';", 'the design tool'],
-  ['src/view/screens/lab/a.ts', "export * from '#design/catalog.ts';", 'the design tool'],
-  ['src/view/features/page/a.ts', "import type { A } from '#lab/settings.ts';", 'the lab'],
-  ['src/view/app/a.ts', "import('#screens/card-import/import-screen.tsx');", 'the import of cards'],
-  [ROUTES, "import('#screens/sync/join-form.tsx');", 'sync'],
+  ['src/view/screens/today/a.ts', "import { a } from '#simulation/design/catalog.ts';", 'the design tool'],
+  ['src/view/screens/lab/a.ts', "export * from '#simulation/design/catalog.ts';", 'the design tool'],
+  ['src/view/features/page/a.ts', "import type { A } from '#simulation/lab/settings.ts';", 'the lab'],
+  ['src/view/app/a.ts', "import('#view/screens/card-import/import-screen.tsx');", 'the import of cards'],
+  [ROUTES, "import('#view/screens/sync/join-form.tsx');", 'sync'],
   ['src/device/services/a.ts', "new Worker(new URL('../workers/sync-worker.ts', import.meta.url));", 'sync'],
 ])('in %s, %s goes past the entry of %s', (from, code, part) => {
   expect(importsInText(from, code).map(brokenRule)).toEqual([expect.stringContaining(`${part} is reached only`)]);

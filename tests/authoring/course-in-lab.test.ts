@@ -4,12 +4,12 @@ import { gameFor, catalogEntries } from '#authoring/loaded-protocols.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { simulation } from '#content/simulations/simulation.ts';
-import { labLink, labLinkOfPuzzle } from '#figures/player/lab-link.ts';
-import { simulate } from '#figures/runs/simulate.ts';
-import { scriptOf } from '#figures/play/run-of-game.ts';
-import { createLabModel } from '#screens/lab/lab-model.ts';
-import { settingsIn } from '#screens/lab/settings-link.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { labLink, labLinkOfPuzzle } from '#view/figures/player/lab-link.ts';
+import { simulate } from '#view/figures/runs/simulate.ts';
+import { scriptOf } from '#view/figures/play/run-of-game.ts';
+import { createLabModel } from '#view/screens/lab/lab-model.ts';
+import { settingsIn } from '#view/screens/lab/settings-link.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 
 const files = readContent(join(import.meta.dirname, '../..'));
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { situationsOf } from '#assessment/twins.ts';
-import { mark } from '#assessment/mark.ts';
-import { findTrap } from '#assessment/kinds/numeric.ts';
+import { situationsOf } from '#study/assessment/twins.ts';
+import { mark } from '#study/assessment/mark.ts';
+import { findTrap } from '#study/assessment/kinds/numeric.ts';
 import { allCards, allItems, allSections, sectionsOf } from '#authoring/course.ts';
 import { allBlockRuns } from '#authoring/field/blocks/all-block-runs.ts';
 import { isConverted } from '#authoring/earlier-formats/first-puzzles.ts';

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { figureClaims } from '#authoring/prove/figure-claims.ts';
 import { readResults, resultErrors, storedAnswers } from '#authoring/prove/settle-figures.ts';
-import { proofQuestion } from '#figures/proof/proof-questions.ts';
-import { storedAnswer } from '#figures/proof/stored-answer.ts';
+import { proofQuestion } from '#view/figures/proof/proof-questions.ts';
+import { storedAnswer } from '#view/figures/proof/stored-answer.ts';
 
 const root = join(import.meta.dirname, '../..');
 const claims = figureClaims(root);

@@ -3,9 +3,9 @@
  * models that are weaker than sequential consistency, each client has its own order of all writes and its own reads
  * (Steinke & Nutt 2004), and what the model promises restricts these orders.
  */
-import { linearizable } from '#simulator/checkers/linearizable.ts';
-import type { RecordedEvent } from '#simulator/checkers/history.ts';
-import type { SequentialSpec } from '#simulator/checkers/specs.ts';
+import { linearizable } from '#simulation/simulator/checkers/linearizable.ts';
+import type { RecordedEvent } from '#simulation/simulator/checkers/history.ts';
+import type { SequentialSpec } from '#simulation/simulator/checkers/specs.ts';
 import type { HistoryOperation } from '#content/reference/models.ts';
 
 /** One read or write of one register. An operation of a transaction may have several of them. */

@@ -26,11 +26,11 @@ const project = {
   'src/simulation/protocols/raft.ts': "import '#base/random.ts';",
   'tests/base/sum.test.ts': "import '#base/sum.ts';",
   'tests/base/sum.slow.test.ts': "import '#base/sum.ts';",
-  'tests/simulation/raft.release.test.ts': "import '#protocols/raft.ts';",
+  'tests/simulation/raft.release.test.ts': "import '#simulation/protocols/raft.ts';",
   'tests/long/screen-reader.spec.ts': "import './keys.ts'; import '#base/sum.ts';",
   'tests/long/keys.ts': '',
   'tests/base/types.test.ts': "import type { Sum } from '#base/sum.ts';",
-  'tests/view/screens/today.test.tsx': "await import('#screens/today/today-screen.tsx');",
+  'tests/view/screens/today.test.tsx': "await import('#view/screens/today/today-screen.tsx');",
   'tests/authoring/course.test.ts': "import '#authoring/read-content.ts';",
   // In two parts, so that this file itself does not seem to import by a pattern.
   'tests/simulation/protocols/all.test.ts': [

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { prerenderServices } from '#app/prerender-services.ts';
+import { prerenderServices } from '#view/app/prerender-services.ts';
 import { actionOf } from '#authoring/actions.ts';
 import { listPreviews } from '#build/preview/list-previews.tsx';
-import { ServicesContext } from '#services/services.ts';
+import { ServicesContext } from '#device/services/services.ts';
 import { inSteps, stepIn, stepsFixture } from '#tests/authoring/steps-fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 

@@ -1,7 +1,7 @@
 /** Checks the most important things in every browser engine: learning, starting offline, updating and backups. */
 import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
-import type { LogEvent } from '#progress/log/event.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
 import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
 import { lacksHistory } from '#tests/support/other-commits.ts';
 import { halfReplaced, lastRelease, nextVersion, startScript, thisVersion } from '../e2e/support/builds.ts';

@@ -3,8 +3,8 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from '@playwright/test';
-import type { LogEvent } from '#progress/log/event.ts';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
 import { readDatabase, type Stored } from '../e2e/support/stored.ts';
 import type { Screen } from './screen.ts';
 

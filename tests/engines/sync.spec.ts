@@ -1,6 +1,6 @@
 /** Progress goes from one device to another and back in every engine, through the fake GitHub. */
 import { expect } from '@playwright/test';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
+import { codeOf, newKey } from '#device/services/sync/pairing-code.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { test } from './engine-test.ts';
 import { logOf } from './learner.ts';

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { answerWithin } from '#design/answers.ts';
-import { MOST_FAULTS } from '#design/faults.ts';
-import { createHarmFinder } from '#design/harm-finder.ts';
-import { countOf } from '#design/risks.ts';
+import { answerWithin } from '#simulation/design/answers.ts';
+import { MOST_FAULTS } from '#simulation/design/faults.ts';
+import { createHarmFinder } from '#simulation/design/harm-finder.ts';
+import { countOf } from '#simulation/design/risks.ts';
 import { checkLaws } from '../simulation/design/laws.ts';
 import { models, offeredSettings } from '../simulation/design/set-ups.ts';
 import { sampleOf, sampleOrWhole } from '../support/sweep.ts';
@@ -11,7 +11,7 @@ interface HarmFinderModule {
   readonly createHarmFinder: typeof createHarmFinder;
 }
 
-vi.mock(import('#design/harm-finder.ts'), async (original) => {
+vi.mock(import('#simulation/design/harm-finder.ts'), async (original) => {
   const { withRememberedSearches } = await import('../simulation/design/remembered-searches.ts');
   return { createHarmFinder: withRememberedSearches((await original()).createHarmFinder) };
 });
@@ -37,7 +37,9 @@ test.each(parts)(
 );
 
 test.each(models)('a remembered search of $id agrees with a fresh one', { timeout: 3_600_000 }, async (model) => {
-  const { createHarmFinder: createFreshFinder } = await vi.importActual<HarmFinderModule>('#design/harm-finder.ts');
+  const { createHarmFinder: createFreshFinder } = await vi.importActual<HarmFinderModule>(
+    '#simulation/design/harm-finder.ts',
+  );
   const countsOf = (create: typeof createHarmFinder, settings: Record<string, string>) => {
     const finder = create(model, { model: model.id, settings, ruledOut: [] });
     return model.questions

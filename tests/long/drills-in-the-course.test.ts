@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseDrillId } from '#assessment/drill-head.ts';
-import { headOf, startAttempt } from '#assessment/check-attempt.ts';
-import { loadNewQuestion } from '#screens/review/load-questions.ts';
+import { parseDrillId } from '#study/assessment/drill-head.ts';
+import { headOf, startAttempt } from '#study/assessment/check-attempt.ts';
+import { loadNewQuestion } from '#view/screens/review/load-questions.ts';
 import { readReview } from '#tests/support/read-review.ts';
 import { now, readCourse } from '#tools/screenshots/studied-weeks.ts';
 import { root } from '#tests/support/built-site.ts';

@@ -1,6 +1,6 @@
 /** Whoever takes a rule away in the lab can ask for a run that goes wrong without it, and gets one for every rule. */
 import { expect, test } from 'vitest';
-import { catalog } from '#protocols/catalog.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { modelOf, progressOf } from '../view/screens/lab/open-lab.ts';
 

@@ -1,7 +1,7 @@
 /** A learner has left much unfinished in the installed release 3c1a735d, accepts this version, and goes offline. */
 import type { Page } from '@playwright/test';
-import { drillOf } from '#drills/drill-of.ts';
-import { nextItem, openAttempt, withSubstitutes } from '#assessment/check-attempt.ts';
+import { drillOf } from '#study/drills/drill-of.ts';
+import { nextItem, openAttempt, withSubstitutes } from '#study/assessment/check-attempt.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { lacksHistory } from '#tests/support/other-commits.ts';

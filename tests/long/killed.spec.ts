@@ -5,10 +5,10 @@
  */
 import type { Page } from '@playwright/test';
 import { randomFrom } from '#base/random.ts';
-import type { ProgressEvent } from '#progress/log/event.ts';
-import { replay } from '#progress/projections/replay.ts';
-import { isKnown } from '#progress/projections/subjects.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
+import type { ProgressEvent } from '#study/progress/log/event.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import { isKnown } from '#study/progress/projections/subjects.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { expect, started, test } from '../e2e/support/app-test.ts';

@@ -1,7 +1,7 @@
 /** A learner has installed a release that teaches in steps, accepts this version, and goes offline. */
 import { openPuzzle } from '../e2e/support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
-import type { EventOf } from '#progress/log/event.ts';
+import type { EventOf } from '#study/progress/log/event.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { lacksHistory } from '#tests/support/other-commits.ts';
 import { expect, installed, open, test } from '../e2e/support/app-test.ts';

@@ -1,6 +1,6 @@
 /** The largest import goes through a backup to another device, where both searches find its cards. */
 import type { Page } from '@playwright/test';
-import { MOST_CARDS } from '#card-files/limits.ts';
+import { MOST_CARDS } from '#study/card-files/limits.ts';
 import { expect, open, test } from '#tests/e2e/support/app-test.ts';
 import { largeSheet } from '#tests/support/card-files.ts';
 import { largestImport } from '../e2e/support/release-tags.ts';

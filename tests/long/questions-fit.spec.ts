@@ -4,13 +4,13 @@
  * landscape, the whole question and the start of its answers must be in view.
  */
 import type { Page } from '@playwright/test';
-import { refersToOthers } from '#assessment/last-options.ts';
+import { refersToOthers } from '#study/assessment/last-options.ts';
 import type { Item } from '#content/questions/item.ts';
-import { families } from '#drills/catalog.ts';
-import { linearizableReads } from '#drills/families/linearizable-reads.ts';
+import { families } from '#study/drills/catalog.ts';
+import { linearizableReads } from '#study/drills/families/linearizable-reads.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
-import { type Level, levels } from '#assessment/drill-head.ts';
-import type { Family } from '#drills/family.ts';
+import { type Level, levels } from '#study/assessment/drill-head.ts';
+import type { Family } from '#study/drills/family.ts';
 import { sampleOf } from '#tests/support/sweep.ts';
 import { isPinned } from '#tests/support/pinned-course.ts';
 import { expect } from '../e2e/support/app-test.ts';

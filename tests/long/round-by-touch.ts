@@ -1,20 +1,20 @@
 /** Plays a round of a puzzle as a finger would, and notes what is wrong with the board in each position. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
-import { boardOfReplay } from '#figures/play/board-of-replay.ts';
-import { boardMoves } from '#puzzles/board-moves.ts';
-import { chipsOf, type Chip } from '#figures/board/chips.ts';
-import { recentChips } from '#figures/stage/recent-chips.ts';
-import { testOf } from '#puzzles/condition.ts';
-import type { Game } from '#puzzles/game.ts';
-import { startOf } from '#puzzles/start.ts';
-import type { Handle } from '#simulator/board.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import { boardOfReplay } from '#view/figures/play/board-of-replay.ts';
+import { boardMoves } from '#simulation/puzzles/board-moves.ts';
+import { chipsOf, type Chip } from '#view/figures/board/chips.ts';
+import { recentChips } from '#view/figures/stage/recent-chips.ts';
+import { testOf } from '#simulation/puzzles/condition.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
+import type { Handle } from '#simulation/simulator/board.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { flawsOfBoard, reachOf, shapeOfFacts } from '../e2e/support/board.ts';
 import { expectMoves, openByLink, rightTarget } from '../e2e/support/puzzle-player.ts';
 import { labelOfTap, tapsThrough } from './shortest-way.ts';
-import { faultsAmong } from '#figures/timeline/faults.ts';
-import { hasTimeline } from '#figures/timeline/story.ts';
+import { faultsAmong } from '#view/figures/timeline/faults.ts';
+import { hasTimeline } from '#view/figures/timeline/story.ts';
 
 export interface Tally {
   readonly flaws: string[];

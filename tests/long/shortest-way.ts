@@ -1,10 +1,10 @@
 import { proveRound } from '#authoring/prove/prove-round.ts';
 import type { ProvenRound } from '#content/compiled.ts';
-import type { Game } from '#puzzles/game.ts';
-import { MOST_STATES } from '#puzzles/prove.ts';
-import { tapsIn, type Tap } from '#puzzles/guide/taps.ts';
-import { nearMissOf, startOf } from '#puzzles/start.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { MOST_STATES } from '#simulation/puzzles/prove.ts';
+import { tapsIn, type Tap } from '#simulation/puzzles/guide/taps.ts';
+import { nearMissOf, startOf } from '#simulation/puzzles/start.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 
 /** A shortest way to the goal of a round that begins with the moves that are made in advance. */

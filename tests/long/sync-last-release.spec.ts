@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { DAY_MS } from '#scheduling/study-day.ts';
-import { firstHalfPrompt } from '#progress/course/split-sections.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
+import { firstHalfPrompt } from '#study/progress/course/split-sections.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import {

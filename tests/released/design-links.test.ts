@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { setUpFragment, setUpOfFragment } from '#design/set-up-link.ts';
+import { setUpFragment, setUpOfFragment } from '#simulation/design/set-up-link.ts';
 import { models } from '../simulation/design/set-ups.ts';
 import { linesOf, newerLinks, sample } from './samples.ts';
 

@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { setUpPath } from '#design/paths.ts';
-import { setUpOfFragment } from '#design/set-up-link.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import { setUpsOf } from '#services/design-review/filed-set-up.ts';
-import { setUpField } from '#services/design-review/review-fields.ts';
-import { designReviewMarkdown } from '#services/design-review/review-markdown.ts';
-import { WITHDRAWN_ADVICE } from '#services/design-review/withdrawn-words.ts';
+import { setUpPath } from '#simulation/design/paths.ts';
+import { setUpOfFragment } from '#simulation/design/set-up-link.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import { setUpsOf } from '#device/services/design-review/filed-set-up.ts';
+import { setUpField } from '#device/services/design-review/review-fields.ts';
+import { designReviewMarkdown } from '#device/services/design-review/review-markdown.ts';
+import { WITHDRAWN_ADVICE } from '#device/services/design-review/withdrawn-words.ts';
 import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
 import { models } from '../simulation/design/set-ups.ts';
 import { sample } from './samples.ts';

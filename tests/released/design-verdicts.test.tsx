@@ -3,14 +3,14 @@
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { plainText } from '#content/text/markup.ts';
-import { answersFor, type DesignAnswer } from '#design/answers.ts';
-import type { DesignModel, SetUp } from '#design/model.ts';
-import { setUpOfFragment } from '#design/set-up-link.ts';
-import { unseenLossesOf } from '#design/unseen-losses.ts';
-import type { Design } from '#screens/design/load-design.ts';
-import { verdictWords } from '#screens/design/verdict-words.ts';
-import { Verdict } from '#screens/design/verdict.tsx';
-import { withoutBackticks } from '#ui/text/with-code.tsx';
+import { answersFor, type DesignAnswer } from '#simulation/design/answers.ts';
+import type { DesignModel, SetUp } from '#simulation/design/model.ts';
+import { setUpOfFragment } from '#simulation/design/set-up-link.ts';
+import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
+import type { Design } from '#view/screens/design/load-design.ts';
+import { verdictWords } from '#view/screens/design/verdict-words.ts';
+import { Verdict } from '#view/screens/design/verdict.tsx';
+import { withoutBackticks } from '#view/ui/text/with-code.tsx';
 import { models, proseOf } from '../simulation/design/set-ups.ts';
 import { linesOf, sample } from './samples.ts';
 

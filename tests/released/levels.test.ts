@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { LogEvent } from '#progress/log/event.ts';
-import { conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { conceptLevels, type ConceptLevels } from '#study/progress/memory/concept-level.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 import { root } from '#tests/support/built-site.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { valueOf } from '#tests/support/stores.ts';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { puzzle } from '#content/puzzles/puzzle.ts';
-import { startLabRun } from '#lab/start-run.ts';
-import { catalog } from '#protocols/catalog.ts';
-import { loadGame } from '#puzzles/load-game.ts';
-import { openShared, readShared } from '#puzzles/share-link.ts';
-import { settingsIn } from '#screens/lab/settings-link.ts';
+import { startLabRun } from '#simulation/lab/start-run.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { loadGame } from '#simulation/puzzles/load-game.ts';
+import { openShared, readShared } from '#simulation/puzzles/share-link.ts';
+import { settingsIn } from '#view/screens/lab/settings-link.ts';
 import { allLinks, newerLinks } from './samples.ts';
 
 const links = allLinks.map((link) => link.split('#'));

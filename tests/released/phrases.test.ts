@@ -4,7 +4,7 @@ import { presentSystem } from '#authoring/former-wordings/conditions.ts';
 import { phraseKinds } from '#authoring/former-wordings/rewordings.ts';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { backTo, replayAll } from '#simulator/replay.ts';
+import { backTo, replayAll } from '#simulation/simulator/replay.ts';
 import { quotablePhrases, type FrozenRun, type ListedKind } from './quotable-phrases.ts';
 import { linesOf, releases, sample } from './samples.ts';
 

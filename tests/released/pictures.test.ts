@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { restoreFile } from '#services/backup/backup-with-images.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
+import { restoreFile } from '#device/services/backup/backup-with-images.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 import { linesOf, sample, sampleFile } from './samples.ts';

@@ -5,11 +5,11 @@ import { puzzleIndex } from '#authoring/compile/puzzle-pages.ts';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { puzzle } from '#content/puzzles/puzzle.ts';
 import { REPAIR_ROUND } from '#content/puzzles/repair.ts';
-import type { ProgressEvent } from '#progress/log/event.ts';
-import { puzzleProgress } from '#progress/course/puzzle-progress.ts';
-import { readShared } from '#puzzles/share-link.ts';
-import { startOf } from '#puzzles/start.ts';
-import { applyAction, beginAttempt, sharedAttempt } from '#puzzles/attempt.ts';
+import type { ProgressEvent } from '#study/progress/log/event.ts';
+import { puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import { readShared } from '#simulation/puzzles/share-link.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
+import { applyAction, beginAttempt, sharedAttempt } from '#simulation/puzzles/attempt.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 import { allLinks, linesOf, releases, sample } from './samples.ts';
 

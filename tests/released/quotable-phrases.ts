@@ -1,15 +1,15 @@
 /** Lists what a course can quote in a position. */
 import type { PhraseKind } from '#authoring/former-wordings/rewordings.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { messagePhrase, refusalPhrase } from '#figures/play/final-board.ts';
-import { phrasesOn } from '#figures/play/marks.ts';
-import { runOfTrace } from '#figures/runs/run-of-trace.ts';
-import type { Game } from '#puzzles/game.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { lastState, type Replay } from '#simulator/replay.ts';
-import { scriptLine } from '#simulator/script-line.ts';
-import type { World } from '#simulator/world.ts';
+import { messagePhrase, refusalPhrase } from '#view/figures/play/final-board.ts';
+import { phrasesOn } from '#view/figures/play/marks.ts';
+import { runOfTrace } from '#view/figures/runs/run-of-trace.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { lastState, type Replay } from '#simulation/simulator/replay.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 /** `said` quotes pieces of the phrases that `event` lists. */
 export type ListedKind = Exclude<PhraseKind, 'said'>;

@@ -1,15 +1,15 @@
 /** Runs the storage code of the release 4fa14d85 beside today's. */
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { LARGEST_BACKUP_BYTES } from '#progress/log/limits.ts';
-import { newEvents } from '#progress/log/log-end.ts';
-import { defaultSettings, type SettingName } from '#progress/log/settings.ts';
-import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { writingKinds } from '#progress/writing/writing.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import { writeBackup } from '#storage/backup-text.ts';
-import { createIndexedDbStore } from '#storage/indexeddb-store.ts';
-import { allSubjectKinds } from '#storage/subject-kinds.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { LARGEST_BACKUP_BYTES } from '#study/progress/log/limits.ts';
+import { newEvents } from '#study/progress/log/log-end.ts';
+import { defaultSettings, type SettingName } from '#study/progress/log/settings.ts';
+import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { writingKinds } from '#study/progress/writing/writing.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import { writeBackup } from '#device/storage/backup-text.ts';
+import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
+import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { eventExamples, exampleBodies } from '#tests/support/event-examples.ts';
 import { responseTo } from '#tests/support/responses.ts';

@@ -1,7 +1,7 @@
 /** Rules for every page, checked in the built files. */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { pagePaths } from '#app/render.tsx';
+import { pagePaths } from '#view/app/render.tsx';
 import { contentFromDisk } from '#build/content-from-disk.ts';
 import { siteBytes } from '#build/site-bytes.ts';
 import { dist, root } from '#tests/support/built-site.ts';

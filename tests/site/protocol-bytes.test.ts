@@ -7,8 +7,8 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { build, type Rolldown } from 'vite';
 import { expect, test } from 'vitest';
-import { designModels } from '#design/catalog.ts';
-import { catalog } from '#protocols/catalog.ts';
+import { designModels } from '#simulation/design/catalog.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
 import { root } from '#tests/support/built-site.ts';
 
 const PROTOCOL_BYTES = 10 * 1024;
@@ -46,7 +46,9 @@ test('every protocol in the catalog is measured', () => {
 });
 
 test.each([...entries])('%s has at most 10 KB with its catalog entry', async (_, file) => {
-  expect(await gzipBytesOf(`protocols/${file}`, /^#(simulator|base)\//)).toBeLessThanOrEqual(PROTOCOL_BYTES);
+  expect(await gzipBytesOf(`protocols/${file}`, /^#(simulation\/simulator|base)\//)).toBeLessThanOrEqual(
+    PROTOCOL_BYTES,
+  );
 });
 
 test.each(Object.keys(designModels))('the design model %s has at most 10 KB of its own', async (id) => {

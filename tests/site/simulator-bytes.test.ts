@@ -11,12 +11,12 @@ import { dist, root } from '#tests/support/built-site.ts';
  * Everything that a search consists of, and what protocols and figures need besides: a checker and the timed schedule.
  */
 const parts = [
-  `export { searchInSlices } from '#simulator/search.ts';`,
-  `export { systemOf } from '#simulator/system.ts';`,
-  `export { moveSentence } from '#simulator/sentence.ts';`,
-  `export { brokenInvariant } from '#simulator/checkers/invariants.ts';`,
-  `export { linearizable } from '#simulator/checkers/linearizable.ts';`,
-  `export { schedule } from '#simulator/schedule.ts';`,
+  `export { searchInSlices } from '#simulation/simulator/search.ts';`,
+  `export { systemOf } from '#simulation/simulator/system.ts';`,
+  `export { moveSentence } from '#simulation/simulator/sentence.ts';`,
+  `export { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';`,
+  `export { linearizable } from '#simulation/simulator/checkers/linearizable.ts';`,
+  `export { schedule } from '#simulation/simulator/schedule.ts';`,
 ].join('\n');
 
 const entry = join(root, 'src/parts.ts');

@@ -1,10 +1,10 @@
 import { assert } from '#base/assert.ts';
-import { readCards } from '#card-files/cards.ts';
-import { guessColumns, samplesOf } from '#card-files/columns.ts';
-import { type MarkdownReading, readMarkdown } from '#card-files/markdown/markdown-cards.ts';
-import { readTable } from '#card-files/table.ts';
-import { openSource } from '#services/cards/import-source.ts';
-import { readTextCards, type TextChoices } from '#workers/import/text-cards.ts';
+import { readCards } from '#study/card-files/cards.ts';
+import { guessColumns, samplesOf } from '#study/card-files/columns.ts';
+import { type MarkdownReading, readMarkdown } from '#study/card-files/markdown/markdown-cards.ts';
+import { readTable } from '#study/card-files/table.ts';
+import { openSource } from '#device/services/cards/import-source.ts';
+import { readTextCards, type TextChoices } from '#device/workers/import/text-cards.ts';
 
 const noPause = async () => {};
 

@@ -1,5 +1,5 @@
 /** An example of every kind of event. The type makes sure that a new kind gets one. */
-import type { EventBody, EventKind } from '#progress/log/event.ts';
+import type { EventBody, EventKind } from '#study/progress/log/event.ts';
 
 const card = { card: 'lease' };
 const section = { section: 'leases', module: '5.2' };

@@ -7,7 +7,7 @@ import type {
   SearchService,
   PathOutcome,
   PathQuestion,
-} from '#services/simulation/search-service.ts';
+} from '#device/services/simulation/search-service.ts';
 
 /** A search that the app has started. The test reports its progress and decides how it ends. */
 export interface FakeSearch<Question = SearchQuestion, Outcome = SearchOutcome> {

@@ -1,5 +1,5 @@
-import type { Snapshot } from '#services/snapshots/snapshot.ts';
-import type { SnapshotService } from '#services/snapshots/snapshot-service.ts';
+import type { Snapshot } from '#device/services/snapshots/snapshot.ts';
+import type { SnapshotService } from '#device/services/snapshots/snapshot-service.ts';
 
 export interface FakeSnapshots extends SnapshotService {
   /** Puts a copy on the device. */

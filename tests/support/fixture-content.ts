@@ -1,4 +1,4 @@
-import { namedContent, type ContentService } from '#services/content/content-service.ts';
+import { namedContent, type ContentService } from '#device/services/content/content-service.ts';
 import { compiledFixture } from '#tests/authoring/compiled-fixture.ts';
 import { soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
 

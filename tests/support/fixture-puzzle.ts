@@ -2,7 +2,7 @@ import type { ProvenPuzzle, ProvenRound, PuzzlePages } from '#content/compiled.t
 import type { Guide } from '#content/puzzles/puzzle-guide.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { Claim } from '#content/puzzles/puzzle.ts';
-import type { ContentService } from '#services/content/content-service.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
 import { fixtureContent } from './fixture-content.ts';
 
 const moves = ['request', 'deliver', 'fire: retry timer'];

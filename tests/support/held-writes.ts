@@ -1,4 +1,4 @@
-import type { ProgressStore } from '#services/study/progress-service.ts';
+import type { ProgressStore } from '#device/services/study/progress-service.ts';
 import type { FakeServices } from './fake-services.tsx';
 
 /** The same services, but after `hold`, writes to the log wait until `letThrough` is called. */

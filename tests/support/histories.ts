@@ -3,16 +3,16 @@
  * settings. Clocks can be wrong, devices can move to another time zone, and now and then two devices merge their logs.
  */
 import * as fc from 'fast-check';
-import type { EventBody, LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import { clockCorrections, endAfterMerge, isAheadOfClock, newEvents } from '#progress/log/log-end.ts';
-import { correctionsIn, inOrder } from '#progress/log/order.ts';
-import { replaySubject } from '#progress/projections/replay.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import { subjectsOf } from '#progress/projections/subjects.ts';
-import { type CardMemory, dueDay, memoryDigest } from '#scheduling/card-schedule.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { type Grade, grades } from '#scheduling/memory.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import { clockCorrections, endAfterMerge, isAheadOfClock, newEvents } from '#study/progress/log/log-end.ts';
+import { correctionsIn, inOrder } from '#study/progress/log/order.ts';
+import { replaySubject } from '#study/progress/projections/replay.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { subjectsOf } from '#study/progress/projections/subjects.ts';
+import { type CardMemory, dueDay, memoryDigest } from '#study/scheduling/card-schedule.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { type Grade, grades } from '#study/scheduling/memory.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 
 const HOUR_MS = 3_600_000;
 const START_MS = Date.UTC(2026, 2, 1, 9);

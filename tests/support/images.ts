@@ -1,7 +1,7 @@
 import { deflateSync, crc32 } from 'node:zlib';
 import { ok } from '#base/result.ts';
-import { type CardImage, imageOf } from '#storage/image-file.ts';
-import type { ImageStore } from '#storage/image-store.ts';
+import { type CardImage, imageOf } from '#device/storage/image-file.ts';
+import type { ImageStore } from '#device/storage/image-store.ts';
 
 /** A real PNG file of grey noise, which does not compress. Each seed gives another one. */
 export function pngOf(seed: number, width = 40, height = 30): Buffer {

@@ -2,9 +2,9 @@
  * Simulates a learner who studied before the test began. It uses the app's own services with a store in memory, so the
  * log is the same as the app would have written. The same calls always give the same log.
  */
-import { checkOutcome, checkResult } from '#assessment/check-result.ts';
-import { mark } from '#assessment/mark.ts';
-import type { Confidence } from '#assessment/response.ts';
+import { checkOutcome, checkResult } from '#study/assessment/check-result.ts';
+import { mark } from '#study/assessment/mark.ts';
+import type { Confidence } from '#study/assessment/response.ts';
 import { assert } from '#base/assert.ts';
 import { hashText, randomFrom } from '#base/random.ts';
 import type { Result } from '#base/result.ts';
@@ -13,17 +13,17 @@ import type { Item } from '#content/questions/item.ts';
 import { majorOf } from '#content/revision.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { StepOption } from '#content/actions/action-rules.ts';
-import { queueOf } from '#planner/review.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import { queueOf } from '#study/planner/review.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
-import { firstHalvesEnded } from '#features/modules/first-halves.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { writeBackup } from '#storage/backup-text.ts';
-import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
-import { promptOfStep } from '#screens/lesson/lesson-answers.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { firstHalvesEnded } from '#view/features/modules/first-halves.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { writeBackup } from '#device/storage/backup-text.ts';
+import { studyDayOf, type Instant } from '#study/scheduling/study-day.ts';
+import { promptOfStep } from '#view/screens/lesson/lesson-answers.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { responseTo } from './responses.ts';
 

@@ -1,6 +1,6 @@
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import type { Game } from '#puzzles/game.ts';
-import { loadGame } from '#puzzles/load-game.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { loadGame } from '#simulation/puzzles/load-game.ts';
 
 export async function loadedGame(system: PuzzleSystem): Promise<Game> {
   const loaded = await loadGame(system);

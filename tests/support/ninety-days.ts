@@ -1,10 +1,10 @@
 /** Lets a simulated learner study for 90 days, with the queue, the session, the due days and the log of the app. */
-import { reviewOf } from '#planner/review.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import type { SettingName, Settings } from '#progress/log/settings.ts';
-import { currentCard, gradeCurrent, startSession } from '#scheduling/session.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import { reviewOf } from '#study/planner/review.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { SettingName, Settings } from '#study/progress/log/settings.ts';
+import { currentCard, gradeCurrent, startSession } from '#study/scheduling/session.ts';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 import { fixtureContent } from './fixture-content.ts';
 import { withManyCards } from './many-cards.ts';
 import { createMemoryStore } from './memory-store.ts';

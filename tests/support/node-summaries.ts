@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import type { CellRow, Fact, NodeSummary } from '#simulator/node-summary.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { nodeName } from '#simulator/node-name.ts';
-import type { RunConfig } from '#simulator/world.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import type { CellRow, Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
+import type { RunConfig } from '#simulation/simulator/world.ts';
 import { movesSaid } from './protocol-runs.ts';
 
 /**

@@ -1,6 +1,6 @@
-import type { EventBody } from '#progress/log/event.ts';
-import type { Clock } from '#services/device/clock.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { Clock } from '#device/services/device/clock.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { valueOf } from './stores.ts';
 

@@ -1,14 +1,14 @@
 import { assert } from '#base/assert.ts';
-import type { IncomingCard } from '#card-files/file-card.ts';
+import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
-import type { WritingEdit } from '#progress/log/event.ts';
-import { deletionOf, editOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { isPresent, textOf, type Texts, textsOf, type WritingRow } from '#progress/writing/writing.ts';
-import { applyImport } from '#services/cards/card-import.ts';
-import { countCards, withChoices } from '#services/cards/import-plan.ts';
-import type { Services } from '#services/services.ts';
-import { newVersion } from '#services/study/new-version.ts';
-import { planImport } from '#workers/import/plan-import.ts';
+import type { WritingEdit } from '#study/progress/log/event.ts';
+import { deletionOf, editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { isPresent, textOf, type Texts, textsOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { applyImport } from '#device/services/cards/card-import.ts';
+import { countCards, withChoices } from '#device/services/cards/import-plan.ts';
+import type { Services } from '#device/services/services.ts';
+import { newVersion } from '#device/services/study/new-version.ts';
+import { planImport } from '#device/workers/import/plan-import.ts';
 import { valueOf } from './stores.ts';
 
 type ImportServices = Pick<Services, 'progress' | 'clock' | 'newSeed'>;

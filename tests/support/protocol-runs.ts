@@ -1,19 +1,19 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import type { CatalogEntry, Example } from '#protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { brokenInvariant } from '#simulator/checkers/invariants.ts';
-import type { Move } from '#simulator/move.ts';
-import { moves } from '#simulator/moves.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { schedule, type Happening } from '#simulator/schedule.ts';
-import type { ScheduleOptions } from '#simulator/schedule-options.ts';
-import { search, type SearchResult } from '#simulator/search.ts';
-import { scriptLine } from '#simulator/script-line.ts';
-import { systemOf } from '#simulator/system.ts';
+import type { CatalogEntry, Example } from '#simulation/protocols/kit/catalog-entry.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { schedule, type Happening } from '#simulation/simulator/schedule.ts';
+import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
+import { search, type SearchResult } from '#simulation/simulator/search.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { transcript } from '#tests/support/transcript.ts';
-import type { RunConfig, World } from '#simulator/world.ts';
+import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
 /** The first invariant of an example that a world breaks, with the reason, or `null`. */
 export function violationIn<P extends AnyProtocol>(

@@ -1,8 +1,8 @@
 /** Questions that engineers have asked in public, each with the pages that answer it. */
 import { readFileSync } from 'node:fs';
-import type { CourseIndex } from '#text-search/course-index.ts';
-import type { Findable } from '#text-search/findable.ts';
-import { searchCourse } from '#text-search/rank.ts';
+import type { CourseIndex } from '#study/text-search/course-index.ts';
+import type { Findable } from '#study/text-search/findable.ts';
+import { searchCourse } from '#study/text-search/rank.ts';
 
 interface PublicQuestion {
   readonly text: string;

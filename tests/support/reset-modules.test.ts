@@ -3,8 +3,8 @@ import { resetModulesWithState } from './reset-modules.ts';
 
 test('the next file gets a module of the screens anew, but the same module of a pure layer', async () => {
   const { randomFrom } = await import('#base/random.ts');
-  (await import('#ui/controls/shortcuts-enabled.ts')).shortcutsEnabled.value = false;
+  (await import('#view/ui/controls/shortcuts-enabled.ts')).shortcutsEnabled.value = false;
   resetModulesWithState();
-  expect((await import('#ui/controls/shortcuts-enabled.ts')).shortcutsEnabled.value).toBe(true);
+  expect((await import('#view/ui/controls/shortcuts-enabled.ts')).shortcutsEnabled.value).toBe(true);
   expect((await import('#base/random.ts')).randomFrom).toBe(randomFrom);
 });

@@ -1,6 +1,6 @@
-import type { ForAuthors } from '#assessment/item-rules.ts';
-import { forAuthors, type Response } from '#assessment/kinds.ts';
-import type { AnswerForm } from '#assessment/response.ts';
+import type { ForAuthors } from '#study/assessment/item-rules.ts';
+import { forAuthors, type Response } from '#study/assessment/kinds.ts';
+import type { AnswerForm } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
 
 /** A right or a wrong response to an item of any kind. */

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { StoredRow } from '#storage/schema.ts';
+import type { StoredRow } from '#device/storage/schema.ts';
 
 /** Lists the subject of every row that is written or deleted from now on. */
 export function watchRowWrites(): readonly string[] {

@@ -1,7 +1,7 @@
 /** Learners who forget by other weights than the scheduler assumes. The scheduler only ever sees their grades. */
 import { default_w, FSRSAlgorithm } from 'ts-fsrs';
 import { randomFrom } from '#base/random.ts';
-import { type Grade, grades, type MemoryState } from '#scheduling/memory.ts';
+import { type Grade, grades, type MemoryState } from '#study/scheduling/memory.ts';
 
 /** The weights of FSRS-6, with first memories (w0 to w3) and their growth (w8) scaled, and another decay (w20). */
 const scaled = (first: number, growth: number, decay: number): number[] =>

@@ -1,4 +1,4 @@
-import type { SnapshotCache } from '#services/snapshots/snapshot-cache.ts';
+import type { SnapshotCache } from '#device/services/snapshots/snapshot-cache.ts';
 
 /** A cache in memory. After `fill`, every write fails, as on a full device. */
 export function memoryCache(): SnapshotCache & { readonly fill: () => void } {

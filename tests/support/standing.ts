@@ -1,6 +1,6 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { CheckRow, SectionRow } from '#progress/projections/rows.ts';
-import { standingOf, type Standing } from '#progress/course/standing.ts';
+import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
+import { standingOf, type Standing } from '#study/progress/course/standing.ts';
 
 /** The standing of a learner whose clock was right, so that the log has the order of the rows' times. */
 export function standingFrom(

@@ -1,9 +1,9 @@
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import type { Result } from '#base/result.ts';
-import type { ChangeChannel } from '#storage/changes.ts';
-import type { DatabaseDependencies } from '#storage/database.ts';
-import { createIndexedDbStore, type IndexedDbOptions } from '#storage/indexeddb-store.ts';
+import type { ChangeChannel } from '#device/storage/changes.ts';
+import type { DatabaseDependencies } from '#device/storage/database.ts';
+import { createIndexedDbStore, type IndexedDbOptions } from '#device/storage/indexeddb-store.ts';
 
 /** Gives the test an empty IndexedDB, as on a first visit. */
 export function freshBrowser(): void {

@@ -1,7 +1,7 @@
 /** Writes to the log what a learner has done, without a screen. */
-import type { EventBody } from '#progress/log/event.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
 import type { FakeServices } from './fake-services.tsx';
 import { valueOf } from './stores.ts';
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { initialWorld } from '#simulator/apply.ts';
-import { moves } from '#simulator/moves.ts';
-import { schedule } from '#simulator/schedule.ts';
-import { scriptLine } from '#simulator/script-line.ts';
+import { initialWorld } from '#simulation/simulator/apply.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import { schedule } from '#simulation/simulator/schedule.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
 import { transcript } from '#tests/support/transcript.ts';
-import { noFaults } from '#simulator/world.ts';
+import { noFaults } from '#simulation/simulator/world.ts';
 import { toyConfig } from '../simulation/simulator/toy-protocol.ts';
 
 it('a transcript describes each move in a sentence, followed by its effects', () => {

@@ -2,12 +2,12 @@
  * Tells a run as a story, with a line for each move and its consequences indented below. Setting a timer is not
  * mentioned.
  */
-import { initialWorld, transition, type Transition } from '#simulator/apply.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import { nodeName } from '#simulator/node-name.ts';
-import { scriptLine } from '#simulator/script-line.ts';
-import type { NodeState, RunConfig, World } from '#simulator/world.ts';
+import { initialWorld, transition, type Transition } from '#simulation/simulator/apply.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
+import type { NodeState, RunConfig, World } from '#simulation/simulator/world.ts';
 
 /**
  * Takes the moves from the initial world on, each of which must be possible at its turn. The text ends with a newline.

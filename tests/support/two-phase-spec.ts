@@ -3,7 +3,7 @@
  * managers, a transaction manager, and messages that are never removed. It is written by hand, with numbers as states,
  * and lets us compare our search with published counts of states.
  */
-import type { System } from '#simulator/system.ts';
+import type { System } from '#simulation/simulator/system.ts';
 
 /**
  * Two bits for each resource manager (working, prepared, committed or aborted), followed by the bits of the transaction

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { operationCounterEntry } from '#protocols/operation-counter/entry.ts';
+import { operationCounterEntry } from '#simulation/protocols/operation-counter/entry.ts';
 import { SEEDS } from './protocol-runs.ts';
 import { unsettledRun } from './unsettled-run.ts';
 

@@ -1,7 +1,7 @@
-import type { Example } from '#protocols/kit/catalog-entry.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { schedule, type Happening } from '#simulator/schedule.ts';
-import { nodeName } from '#simulator/node-name.ts';
+import type { Example } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { schedule, type Happening } from '#simulation/simulator/schedule.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
 import { summaryText } from './node-summaries.ts';
 import { SEEDS, unsettled } from './protocol-runs.ts';
 import { transcript } from './transcript.ts';

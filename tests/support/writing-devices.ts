@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import type { EventBody, LogEvent, WritingEdit } from '#progress/log/event.ts';
-import { replay } from '#progress/projections/replay.ts';
-import { textsWritten } from '#progress/writing/writing-edits.ts';
-import type { WritingKind, WritingRow } from '#progress/writing/writing.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
+import type { EventBody, LogEvent, WritingEdit } from '#study/progress/log/event.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import type { WritingKind, WritingRow } from '#study/progress/writing/writing.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
 import { eventsAfter } from './histories.ts';
 
 export const START_MS = Date.UTC(2026, 2, 1);

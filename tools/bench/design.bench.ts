@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import { randomFrom } from '#base/random.ts';
 import { siteBytes } from '#build/site-bytes.ts';
-import { answersFor } from '#design/answers.ts';
-import type { DesignModel, SettingValues, SetUp } from '#design/model.ts';
-import type { DesignRequest } from '#design/replies.ts';
-import { completeSettings } from '#design/settings.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import type { DesignModel, SettingValues, SetUp } from '#simulation/design/model.ts';
+import type { DesignRequest } from '#simulation/design/replies.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 import { models } from '#tests/simulation/design/set-ups.ts';
 import { dist } from '#tests/support/built-site.ts';
 import { type Bench, inChromium } from './bench-run.ts';

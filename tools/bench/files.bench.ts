@@ -1,6 +1,6 @@
 /** Measures how a learner's files come into the app: a sheet, an Anki package and a backup. */
 import type { Page } from '@playwright/test';
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { ankiPackage, FIRST_DAY } from '#tests/support/anki-packages.ts';
 import { openApp } from '#tests/support/browser.ts';
 import { dist } from '#tests/support/built-site.ts';

@@ -1,5 +1,5 @@
 import { chromium, type Page } from '@playwright/test';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
 import { type Bench, benchBrowser, hosted } from './bench-run.ts';
 import type { Measured } from './measure.ts';
 import { deviceWith, returningLearner } from './returning-learner.ts';

@@ -1,4 +1,4 @@
-import { defaultSettings } from '#progress/log/settings.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
 import { cardIds } from '#tests/support/many-cards.ts';
 import {
   type Answer,

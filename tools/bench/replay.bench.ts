@@ -1,12 +1,12 @@
-import type { LogEvent } from '#progress/log/event.ts';
-import { advance } from '#progress/projections/projections.ts';
-import { replay } from '#progress/projections/replay.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { advance } from '#study/progress/projections/projections.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
 import { hashText, randomFrom } from '#base/random.ts';
-import { dueDay, memoryDigest } from '#scheduling/card-schedule.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import { dueDay, memoryDigest } from '#study/scheduling/card-schedule.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 import type { Bench } from './bench-run.ts';
 import { counted, type Measured, milliseconds } from './measure.ts';
 

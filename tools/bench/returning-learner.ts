@@ -1,6 +1,6 @@
 import type { Browser, Page } from '@playwright/test';
 import { contentFromDisk } from '#build/content-from-disk.ts';
-import { systemClock } from '#services/device/clock.ts';
+import { systemClock } from '#device/services/device/clock.ts';
 import { createLearner } from '#tests/support/learner.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { phoneWindow } from './slow-down.ts';

@@ -1,12 +1,12 @@
 /** Measures how reading, showing and exporting grow with a text, for the shapes that have once been too slow. */
-import { htmlSide } from '#card-files/sides.ts';
+import { htmlSide } from '#study/card-files/sides.ts';
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { markdownNodes } from '#content/own-cards/markdown-nodes.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { sidesOf } from '#content/own-cards/own-card-sides.ts';
 import { type CardText, emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
-import { exportCards } from '#services/cards/card-export.ts';
+import { exportCards } from '#device/services/cards/card-export.ts';
 import { cardsIn, markdownIn } from '#tests/support/card-files.ts';
 import type { Bench } from './bench-run.ts';
 import { counted, type Measured, milliseconds } from './measure.ts';

@@ -1,11 +1,11 @@
-import { raftEntry, raftConfig } from '#protocols/raft/entry.ts';
+import { raftEntry, raftConfig } from '#simulation/protocols/raft/entry.ts';
 import { twoPhase } from '#tests/support/two-phase-spec.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { schedule } from '#simulator/schedule.ts';
-import type { ScheduleOptions } from '#simulator/schedule-options.ts';
-import { search } from '#simulator/search.ts';
-import { type System, systemOf } from '#simulator/system.ts';
-import { noFaults, type RunConfig } from '#simulator/world.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { schedule } from '#simulation/simulator/schedule.ts';
+import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { type System, systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type RunConfig } from '#simulation/simulator/world.ts';
 import type { Bench } from './bench-run.ts';
 import { counted, type Measured, median, type Patience } from './measure.ts';
 import { compareSimulators } from './simulator-versions.ts';

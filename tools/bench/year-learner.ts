@@ -4,12 +4,12 @@ import { contentFromDisk } from '#build/content-from-disk.ts';
 import type { DeckCard } from '#content/compiled.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
-import type { EventBody, LogEvent } from '#progress/log/event.ts';
-import { newEvents } from '#progress/log/log-end.ts';
-import { textsWritten } from '#progress/writing/writing-edits.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { DAY_MS } from '#scheduling/study-day.ts';
-import { writeBackup } from '#storage/backup-text.ts';
+import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
+import { newEvents } from '#study/progress/log/log-end.ts';
+import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
+import { writeBackup } from '#device/storage/backup-text.ts';
 import type { Bench } from './bench-run.ts';
 import { returningLearner } from './returning-learner.ts';
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { writeBackup } from '#storage/backup-text.ts';
+import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { writeBackup } from '#device/storage/backup-text.ts';
 import type { Learner } from '#tests/support/learner.ts';
 import { appStarted, logCopied } from '#tests/support/browser.ts';
 import { refuseSharing } from '#tests/e2e/support/sharing.ts';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { ankiPackage } from '#tests/support/anki-packages.ts';
 import { checksumOf } from '#base/checksum.ts';
-import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import type { Learner } from '#tests/support/learner.ts';
 import { asUsual, press, type Scene } from './scene.ts';
 

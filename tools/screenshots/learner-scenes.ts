@@ -1,6 +1,6 @@
 /** The screens of a learner who skips ahead, goes through a check or takes notes. */
 import type { Page } from '@playwright/test';
-import { drawCheck } from '#assessment/check-draw.ts';
+import { drawCheck } from '#study/assessment/check-draw.ts';
 import { majorOf } from '#content/revision.ts';
 import { asUsual, press, type Scene } from './scene.ts';
 import { passedAll } from './tab-scenes.ts';

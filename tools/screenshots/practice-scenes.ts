@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { drawCheck } from '#assessment/check-draw.ts';
+import { drawCheck } from '#study/assessment/check-draw.ts';
 import type { Item } from '#content/questions/item.ts';
 import { majorOf } from '#content/revision.ts';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
 import { kinds } from '#tests/study/assessment/sample-items.ts';
 import { cardScenes } from './card-scenes.ts';
 import { asUsual, choose, press, type Course, type Scene } from './scene.ts';

@@ -1,6 +1,6 @@
-import { situationsOf } from '#assessment/twins.ts';
+import { situationsOf } from '#study/assessment/twins.ts';
 import type { Page } from '@playwright/test';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
 import type { Ask } from '#content/lessons/step.ts';
 import { sectionIsOpen } from '#tests/e2e/support/learner.ts';
 import { firstAnswer } from '#tests/e2e/support/first-question.ts';

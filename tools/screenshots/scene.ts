@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { CheckBank, ModuleContent } from '#content/compiled.ts';
-import type { ContentService } from '#services/content/content-service.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
 import type { Learner } from '#tests/support/learner.ts';
 
 export interface Course {

@@ -1,4 +1,4 @@
-import { drawCheck } from '#assessment/check-draw.ts';
+import { drawCheck } from '#study/assessment/check-draw.ts';
 import { contentFromDisk } from '#build/content-from-disk.ts';
 import { createLearner, type Learner } from '#tests/support/learner.ts';
 import type { Course, Scene } from './scene.ts';

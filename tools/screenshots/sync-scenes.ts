@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { codeOf } from '#services/sync/pairing-code.ts';
-import type { SyncStatus } from '#services/sync/sync-service.ts';
+import { codeOf } from '#device/services/sync/pairing-code.ts';
+import type { SyncStatus } from '#device/services/sync/sync-service.ts';
 import { appStarted } from '#tests/support/browser.ts';
 import { asUsual, press, type Scene } from './scene.ts';
 import { now } from './studied-weeks.ts';

@@ -1,8 +1,8 @@
 /** The tabs Learn, Practise and You with the lists behind them: on the first day, after some weeks, and at the end. */
 import type { Page } from '@playwright/test';
-import { drawCheck } from '#assessment/check-draw.ts';
-import { outagePrompt } from '#progress/course/outages.ts';
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { drawCheck } from '#study/assessment/check-draw.ts';
+import { outagePrompt } from '#study/progress/course/outages.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { asUsual, press, type Scene } from './scene.ts';
 import { now } from './studied-weeks.ts';
 

@@ -1,7 +1,7 @@
 /** What a product needs so that the counterexamples of its design model can be played on real servers. */
-import type { Scope } from '#design/harm-finder.ts';
-import type { FaultKind } from '#design/faults.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
+import type { Scope } from '#simulation/design/harm-finder.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import type { Recorder } from '../recorder.ts';
 
 export interface DesignAdapter<Move> {

@@ -1,8 +1,8 @@
 /** Plays a counterexample of a design model on real servers: first as it was found, and then after a change that prevents it. */
 import { existsSync, readFileSync } from 'node:fs';
 import type { RecordedRun } from '#content/figures/record.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
-import { completeSettings } from '#design/settings.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 import type { Recorder, Runs } from '../recorder.ts';
 import type { DesignAdapter, DesignCase, Observation } from './adapter.ts';
 import { faultsInReplay, namedSettings, predictionFor } from './prediction.ts';

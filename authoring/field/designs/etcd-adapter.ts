@@ -1,7 +1,7 @@
 /** The counterexamples of the etcd model that are played on real servers. */
-import { etcdModel } from '#design/models/etcd/model.ts';
-import type { Move } from '#design/models/etcd/moves.ts';
-import { configOf } from '#design/models/etcd/settings.ts';
+import { etcdModel } from '#simulation/design/models/etcd/model.ts';
+import type { Move } from '#simulation/design/models/etcd/moves.ts';
+import { configOf } from '#simulation/design/models/etcd/settings.ts';
 import { startEtcd } from '../etcd.ts';
 import type { DesignAdapter } from './adapter.ts';
 import { designRuns } from './design-runs.ts';

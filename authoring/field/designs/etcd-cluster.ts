@@ -2,9 +2,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { listed } from '#base/listed.ts';
-import type { Move } from '#design/models/etcd/moves.ts';
-import type { Config } from '#design/models/etcd/settings.ts';
-import { memberName } from '#design/models/etcd/state.ts';
+import type { Move } from '#simulation/design/models/etcd/moves.ts';
+import type { Config } from '#simulation/design/models/etcd/settings.ts';
+import { memberName } from '#simulation/design/models/etcd/state.ts';
 import type { EtcdCluster } from '../etcd.ts';
 import { openLink } from '../link.ts';
 import type { Answer, Recorder } from '../recorder.ts';

@@ -1,7 +1,7 @@
 /** PostgreSQL servers under a real Patroni, with an etcd of their own. Patroni alone decides who is promoted. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Config } from '#design/models/postgresql/settings.ts';
+import type { Config } from '#simulation/design/models/postgresql/settings.ts';
 import { asPostgres, findPostgresFolder, type Database, type PostgreSql } from '../postgresql.ts';
 import { waitFor, type Recorder } from '../recorder.ts';
 import { MEMBERS, startStore } from './patroni-store.ts';

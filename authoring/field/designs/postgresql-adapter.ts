@@ -1,9 +1,9 @@
 /** Plays the moves of the PostgreSQL model on real servers. Lag is made by pausing the processes that would end it. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SettingValues } from '#design/model.ts';
-import { postgresqlModel } from '#design/models/postgresql/model.ts';
-import type { Move } from '#design/models/postgresql/moves.ts';
-import { configOf, standbyNamesText, type Config } from '#design/models/postgresql/settings.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { postgresqlModel } from '#simulation/design/models/postgresql/model.ts';
+import type { Move } from '#simulation/design/models/postgresql/moves.ts';
+import { configOf, standbyNamesText, type Config } from '#simulation/design/models/postgresql/settings.ts';
 import { PostgreSql, type Database } from '../postgresql.ts';
 import { waitFor, type Answer, type Recorder } from '../recorder.ts';
 import type { DesignAdapter, LiveCluster, Observation } from './adapter.ts';

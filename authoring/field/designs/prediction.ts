@@ -1,8 +1,8 @@
 /** What a design model says about a case, and about the moves that were played earlier. */
-import { answersFor, type Finding } from '#design/answers.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
-import { checkedSettings } from '#design/settings.ts';
-import { createStateGraph } from '#design/state-graph.ts';
+import { answersFor, type Finding } from '#simulation/design/answers.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
+import { checkedSettings } from '#simulation/design/settings.ts';
+import { createStateGraph } from '#simulation/design/state-graph.ts';
 import type { DesignCase } from './adapter.ts';
 
 /** The shortest harmful run, as the app would show it. Throws without one. */

@@ -1,7 +1,7 @@
 /** The counterexamples of the Redis model that are played on real servers. */
-import { redisModel } from '#design/models/redis/model.ts';
-import type { Move } from '#design/models/redis/moves.ts';
-import { configOf, type Config } from '#design/models/redis/settings.ts';
+import { redisModel } from '#simulation/design/models/redis/model.ts';
+import type { Move } from '#simulation/design/models/redis/moves.ts';
+import { configOf, type Config } from '#simulation/design/models/redis/settings.ts';
 import { onNewer } from '../newer-servers.ts';
 import type { Runs } from '../recorder.ts';
 import type { DesignAdapter } from './adapter.ts';

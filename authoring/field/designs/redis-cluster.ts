@@ -1,7 +1,7 @@
 /** Plays the moves of the Redis model on real servers. Failovers are left to real Sentinels. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Move } from '#design/models/redis/moves.ts';
-import type { Config } from '#design/models/redis/settings.ts';
+import type { Move } from '#simulation/design/models/redis/moves.ts';
+import type { Config } from '#simulation/design/models/redis/settings.ts';
 import { waitFor, type Recorder } from '../recorder.ts';
 import type { LiveCluster, Observation } from './adapter.ts';
 import type { MachineNetwork } from './machine-network.ts';

@@ -1,7 +1,7 @@
 /** Starts Redis servers and Sentinels with the settings of the design model. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Config } from '#design/models/redis/settings.ts';
+import type { Config } from '#simulation/design/models/redis/settings.ts';
 import { notStarted, waitFor, type Recorder, type Server } from '../recorder.ts';
 
 export interface RedisProcess extends Server {

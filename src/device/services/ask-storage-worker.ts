@@ -1,5 +1,5 @@
-import { onFreeze, pageIsBack } from '#storage/frozen-page.ts';
-import { isInterrupted } from '#storage/interruptible.ts';
+import { onFreeze, pageIsBack } from '#device/storage/frozen-page.ts';
+import { isInterrupted } from '#device/storage/interruptible.ts';
 import { askWorker, type WorkerFor } from './ask-worker.ts';
 
 const FROZEN = Symbol('frozen');

@@ -1,7 +1,7 @@
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { assert } from '#base/assert.ts';
-import type { ProgressStore } from '#storage/progress-store.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { BackupService } from './backup/backup-service.ts';
 import type { Clock } from './device/clock.ts';
 import type { ContentService } from './content/content-service.ts';

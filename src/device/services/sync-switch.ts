@@ -1,6 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
-import type { StorageError } from '#storage/progress-store.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 
 /** What the rest of the app asks of sync. Its own screens know more, as a `SyncService`. */
 export interface SyncControls {

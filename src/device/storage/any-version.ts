@@ -4,7 +4,7 @@
  * can be copied before the upgrade.
  */
 import { openDB, type IDBPDatabase } from 'idb';
-import type { LogEvent } from '#progress/log/event.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
 import type { Connection, ProgressSchema } from './schema.ts';
 import { withoutFrozenLocks } from './frozen-page.ts';
 import { eventsIn } from './log-batches.ts';

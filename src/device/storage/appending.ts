@@ -4,13 +4,13 @@
  */
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import type { EventBody, LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import { unfitReason } from '#progress/log/limits.ts';
-import { clockCorrections, isAheadOfClock, newEvents } from '#progress/log/log-end.ts';
-import { projectionVersion } from '#progress/projections/projection-version.ts';
-import type { SubjectKind } from '#progress/projections/rows.ts';
-import { subjectsOf } from '#progress/projections/subjects.ts';
-import type { Instant } from '#scheduling/study-day.ts';
+import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import { unfitReason } from '#study/progress/log/limits.ts';
+import { clockCorrections, isAheadOfClock, newEvents } from '#study/progress/log/log-end.ts';
+import { projectionVersion } from '#study/progress/projections/projection-version.ts';
+import type { SubjectKind } from '#study/progress/projections/rows.ts';
+import { subjectsOf } from '#study/progress/projections/subjects.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { Connection } from './schema.ts';
 import { eventsIn } from './log-batches.ts';

@@ -1,7 +1,7 @@
-import { imagesNamedBy } from '#progress/decks/images-in-use.ts';
-import { replay } from '#progress/projections/replay.ts';
-import { isPresent, type WritingRow } from '#progress/writing/writing.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
+import { imagesNamedBy } from '#study/progress/decks/images-in-use.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import { isPresent, type WritingRow } from '#study/progress/writing/writing.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
 import { readBackup } from './backup-text.ts';
 import { validateEvent } from './event-schema.ts';
 

@@ -1,5 +1,5 @@
-import { replayHistory } from '#progress/memory/replay-history.ts';
-import type { CardHistory } from '#scheduling/card-history.ts';
+import { replayHistory } from '#study/progress/memory/replay-history.ts';
+import type { CardHistory } from '#study/scheduling/card-history.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import { clockCorrectionsOf, eventsAbout } from './packing.ts';
 import type { Connection } from './schema.ts';

@@ -1,4 +1,4 @@
-import type { SubjectKind } from '#progress/projections/rows.ts';
+import type { SubjectKind } from '#study/progress/projections/rows.ts';
 
 /** The part of `BroadcastChannel` that we use to tell other tabs about changes. */
 export interface ChangeChannel {

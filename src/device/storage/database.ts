@@ -4,7 +4,7 @@
  */
 import { openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
-import { projectionVersion } from '#progress/projections/projection-version.ts';
+import { projectionVersion } from '#study/progress/projections/projection-version.ts';
 import { abort } from './abort.ts';
 import { storageErrorOf } from './errors.ts';
 import type { StorageError } from './progress-store.ts';

@@ -1,4 +1,4 @@
-import type { LogEvent } from '#progress/log/event.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
 import { logInSlices } from './log-slices.ts';
 import type { Connection } from './schema.ts';
 

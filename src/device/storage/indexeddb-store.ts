@@ -4,9 +4,9 @@
  */
 import { assert } from '#base/assert.ts';
 import { ok } from '#base/result.ts';
-import { projectionVersion } from '#progress/projections/projection-version.ts';
-import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import { projectionVersion } from '#study/progress/projections/projection-version.ts';
+import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { createChangeNotifier, type ChangeChannel } from './changes.ts';
 import { shareConnection } from './connection.ts';
 import type { DatabaseDependencies } from './database.ts';
@@ -105,7 +105,10 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     },
     events: () =>
       readLog(async (connection) => {
-        const [{ inOrder }, batches] = await Promise.all([import('#progress/log/order.ts'), connection.getAll('log')]);
+        const [{ inOrder }, batches] = await Promise.all([
+          import('#study/progress/log/order.ts'),
+          connection.getAll('log'),
+        ]);
         return inOrder(eventsIn(batches));
       }),
     summary: () =>

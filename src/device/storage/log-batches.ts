@@ -1,5 +1,5 @@
-import type { LogEvent } from '#progress/log/event.ts';
-import type { Subject } from '#progress/projections/rows.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import type { Subject } from '#study/progress/projections/rows.ts';
 
 /**
  * A batch of the log in the database. Events that were written together share a batch, because a browser takes about

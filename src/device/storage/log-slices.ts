@@ -1,5 +1,5 @@
 /** Reads the log in many short transactions, so that a grade never waits for more than one of them. */
-import type { LogEvent } from '#progress/log/event.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
 import { eventsIn, type LogBatch } from './log-batches.ts';
 import type { Connection } from './schema.ts';
 

@@ -1,4 +1,4 @@
-import type { Memory } from '#scheduling/memory.ts';
+import type { Memory } from '#study/scheduling/memory.ts';
 
 const failNotLoaded = (): never => {
   throw new Error('An event changed a card, but the memory model was not loaded');
@@ -10,5 +10,5 @@ const notLoaded: Memory = { next: failNotLoaded, intervalDays: failNotLoaded };
  * does not need it.
  */
 export async function loadMemoryModel(changesCards = true): Promise<Memory> {
-  return changesCards ? (await import('#scheduling/fsrs.ts')).fsrs : notLoaded;
+  return changesCards ? (await import('#study/scheduling/fsrs.ts')).fsrs : notLoaded;
 }

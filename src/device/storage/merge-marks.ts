@@ -1,5 +1,5 @@
 /** Notes how far the log has got with the events of each device, so that a merge recognises new ones without a search. */
-import type { LogEvent } from '#progress/log/event.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
 import type { LogHead, Merges } from './schema.ts';
 
 /** The head is read at every grade, so it must stay small. A log of more devices is searched at every merge. */

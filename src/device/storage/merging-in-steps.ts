@@ -5,14 +5,14 @@
  */
 import { assert } from '#base/assert.ts';
 import { ok, type Result } from '#base/result.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import { endAfterMerge } from '#progress/log/log-end.ts';
-import { mergeLogs } from '#progress/log/merge.ts';
-import { correctionsIn } from '#progress/log/order.ts';
-import { replaySubject } from '#progress/projections/replay.ts';
-import type { Subject } from '#progress/projections/rows.ts';
-import { partsOf, subjectsOf } from '#progress/projections/subjects.ts';
-import type { Memory } from '#scheduling/memory.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { endAfterMerge } from '#study/progress/log/log-end.ts';
+import { mergeLogs } from '#study/progress/log/merge.ts';
+import { correctionsIn } from '#study/progress/log/order.ts';
+import { replaySubject } from '#study/progress/projections/replay.ts';
+import type { Subject } from '#study/progress/projections/rows.ts';
+import { partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
+import type { Memory } from '#study/scheduling/memory.ts';
 import { eventsIn, type LogBatch } from './log-batches.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import { mergesAfter } from './merge-marks.ts';

@@ -3,14 +3,14 @@
  * cost depends on these events and on what this device did in the same time, and not on the size of the log.
  */
 import { assert } from '#base/assert.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import { MOST_EVENTS } from '#progress/log/limits.ts';
-import { endAfterMerge } from '#progress/log/log-end.ts';
-import { type Correction, correctionsIn } from '#progress/log/order.ts';
-import { replaySubject } from '#progress/projections/replay.ts';
-import type { Subject, SubjectKind } from '#progress/projections/rows.ts';
-import { isKnown, partsOf, subjectsOf } from '#progress/projections/subjects.ts';
-import type { Memory } from '#scheduling/memory.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { MOST_EVENTS } from '#study/progress/log/limits.ts';
+import { endAfterMerge } from '#study/progress/log/log-end.ts';
+import { type Correction, correctionsIn } from '#study/progress/log/order.ts';
+import { replaySubject } from '#study/progress/projections/replay.ts';
+import type { Subject, SubjectKind } from '#study/progress/projections/rows.ts';
+import { isKnown, partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
+import type { Memory } from '#study/scheduling/memory.ts';
 import { eventsIn, type LogBatch } from './log-batches.ts';
 import { areAllNew, mergesAfter } from './merge-marks.ts';
 import { clockCorrectionsOf, eventsAbout, packBatches } from './packing.ts';

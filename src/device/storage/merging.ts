@@ -5,15 +5,15 @@
  */
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import { MOST_CORRECTIONS, MOST_EVENTS } from '#progress/log/limits.ts';
-import { endAfterMerge } from '#progress/log/log-end.ts';
-import { isSameData, mergeLogs } from '#progress/log/merge.ts';
-import { correctionsIn } from '#progress/log/order.ts';
-import { replay, type Replayed } from '#progress/projections/replay.ts';
-import type { Subject, SubjectKind } from '#progress/projections/rows.ts';
-import { isKnown, subjectsOf } from '#progress/projections/subjects.ts';
-import type { Memory } from '#scheduling/memory.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { MOST_CORRECTIONS, MOST_EVENTS } from '#study/progress/log/limits.ts';
+import { endAfterMerge } from '#study/progress/log/log-end.ts';
+import { isSameData, mergeLogs } from '#study/progress/log/merge.ts';
+import { correctionsIn } from '#study/progress/log/order.ts';
+import { replay, type Replayed } from '#study/progress/projections/replay.ts';
+import type { Subject, SubjectKind } from '#study/progress/projections/rows.ts';
+import { isKnown, subjectsOf } from '#study/progress/projections/subjects.ts';
+import type { Memory } from '#study/scheduling/memory.ts';
 import { eventsIn } from './log-batches.ts';
 import { logInSlices } from './log-slices.ts';
 import { loadMemoryModel } from './memory-model.ts';

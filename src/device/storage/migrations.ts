@@ -1,6 +1,6 @@
 /** Upgrades a database of an older version. All steps run in the one transaction of the upgrade. */
 import type { DBSchema, IDBPTransaction } from 'idb';
-import type { LogEvent } from '#progress/log/event.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
 import type { Upgrade } from './schema.ts';
 import { packBatches } from './packing.ts';
 import { requestEach } from './transaction.ts';

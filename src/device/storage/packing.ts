@@ -2,12 +2,12 @@
  * Packs events into the batches of the log, and finds all events of a subject with the index entries that each batch
  * has.
  */
-import type { LogEvent } from '#progress/log/event.ts';
-import { FURTHEST_OFFSET_MINUTES } from '#progress/log/limits.ts';
-import { compareText, type Correction, correctionsIn } from '#progress/log/order.ts';
-import type { Subject } from '#progress/projections/rows.ts';
-import { isKnown, partsOf, subjectsOf } from '#progress/projections/subjects.ts';
-import { dayStartMs } from '#scheduling/study-day.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { FURTHEST_OFFSET_MINUTES } from '#study/progress/log/limits.ts';
+import { compareText, type Correction, correctionsIn } from '#study/progress/log/order.ts';
+import type { Subject } from '#study/progress/projections/rows.ts';
+import { isKnown, partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
+import { dayStartMs } from '#study/scheduling/study-day.ts';
 import { eventsIn, type LogBatch } from './log-batches.ts';
 import type { Transaction } from './transaction.ts';
 

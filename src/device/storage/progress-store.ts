@@ -3,12 +3,12 @@
  * `tests/device/storage/progress-store.test.ts` makes sure that both behave alike.
  */
 import type { Result } from '#base/result.ts';
-import type { EventBody, LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import type { TooManyEvents } from '#progress/log/limits.ts';
-import type { LogConflict } from '#progress/log/merge.ts';
-import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
-import type { CardHistory } from '#scheduling/card-history.ts';
-import type { Instant, StudyDay } from '#scheduling/study-day.ts';
+import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import type { TooManyEvents } from '#study/progress/log/limits.ts';
+import type { LogConflict } from '#study/progress/log/merge.ts';
+import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
+import type { CardHistory } from '#study/scheduling/card-history.ts';
+import type { Instant, StudyDay } from '#study/scheduling/study-day.ts';
 
 export type StorageError =
   /** Another tab still has an older version of the database open. */

@@ -1,12 +1,12 @@
 /** Updates the rows in the same transaction that changes the log. */
 import { assert } from '#base/assert.ts';
-import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import { advance } from '#progress/projections/projections.ts';
-import { replay, replaySubject } from '#progress/projections/replay.ts';
-import type { CardRow, Rows, Subject, SubjectKind } from '#progress/projections/rows.ts';
-import { isKnown, partsOf, subjectsOf } from '#progress/projections/subjects.ts';
-import { needsChoice, writingKinds, type WritingRow } from '#progress/writing/writing.ts';
-import type { Memory } from '#scheduling/memory.ts';
+import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import { advance } from '#study/progress/projections/projections.ts';
+import { replay, replaySubject } from '#study/progress/projections/replay.ts';
+import type { CardRow, Rows, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
+import { isKnown, partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
+import { needsChoice, writingKinds, type WritingRow } from '#study/progress/writing/writing.ts';
+import type { Memory } from '#study/scheduling/memory.ts';
 import type { StoredRow } from './schema.ts';
 import { clockCorrectionsOf, eventsAbout } from './packing.ts';
 import { unwrappedStore, writeMany, type WriteTransaction } from './transaction.ts';

@@ -3,11 +3,11 @@
  * possible, replayed off the main thread. Then one transaction writes the rows that have changed, which are usually few.
  */
 import { assert } from '#base/assert.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import { correctionsIn, tickAfter } from '#progress/log/order.ts';
-import { projectionVersion } from '#progress/projections/projection-version.ts';
-import { type Replayed, replayInSlices } from '#progress/projections/replay.ts';
-import type { Subject } from '#progress/projections/rows.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { correctionsIn, tickAfter } from '#study/progress/log/order.ts';
+import { projectionVersion } from '#study/progress/projections/projection-version.ts';
+import { type Replayed, replayInSlices } from '#study/progress/projections/replay.ts';
+import type { Subject } from '#study/progress/projections/rows.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { DatabaseDependencies } from './database.ts';
 import type { Connection, StoredRow } from './schema.ts';

@@ -1,4 +1,4 @@
-import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
+import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
 import type { Connection, StoredRow } from './schema.ts';
 
 /** The page can respond between two reads of this many rows. */

@@ -1,8 +1,8 @@
 /** What the stores of the database hold. */
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
-import type { LogEnd } from '#progress/log/log-end.ts';
-import type { Rows, Subject, SubjectKind } from '#progress/projections/rows.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { LogEnd } from '#study/progress/log/log-end.ts';
+import type { Rows, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { LogBatch } from './log-batches.ts';
 
 export interface StoredRow {

@@ -1,4 +1,4 @@
-import type { SubjectKind } from '#progress/projections/rows.ts';
+import type { SubjectKind } from '#study/progress/projections/rows.ts';
 
 /** This is an object, so that the compiler notices if a kind is missing. */
 const kinds: { readonly [Kind in SubjectKind]: true } = {

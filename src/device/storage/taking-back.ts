@@ -1,7 +1,7 @@
 /** Undoes a merge: removes the events that it added, and keeps everything else. */
 import { assert } from '#base/assert.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import { correctionsIn, tickAfter } from '#progress/log/order.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { correctionsIn, tickAfter } from '#study/progress/log/order.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { Connection } from './schema.ts';
 import { eventsIn, type LogBatch } from './log-batches.ts';

@@ -1,6 +1,6 @@
 /** A bundle is a file of the storage that holds images. docs/formats.md describes its bytes. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { type CardImage, imageOf } from '#storage/image-file.ts';
+import { type CardImage, imageOf } from '#device/storage/image-file.ts';
 import type { Bytes } from './base64.ts';
 import { decrypt, encrypt, type Key, type Unreadable } from './sealing.ts';
 

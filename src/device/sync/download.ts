@@ -1,7 +1,7 @@
 /** Reads the files that are new or have changed, and merges their events into the log. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import { validateEvent } from '#storage/event-schema.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { validateEvent } from '#device/storage/event-schema.ts';
 import { parseFileName } from './file-names.ts';
 import { CHARACTERS_PER_MERGE, LARGEST_DOWNLOAD_BYTES, OPEN_FILE_CHARACTERS } from './limits.ts';
 import { readAndOpen } from './read-and-open.ts';

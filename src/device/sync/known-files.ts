@@ -1,9 +1,9 @@
 /** Keeps what this device knows about the files of the storage in a database of its own, so no grade waits for it. */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
-import { storageErrorOf } from '#storage/errors.ts';
-import { withoutFrozenLocks } from '#storage/frozen-page.ts';
-import type { StorageError } from '#storage/progress-store.ts';
+import { storageErrorOf } from '#device/storage/errors.ts';
+import { withoutFrozenLocks } from '#device/storage/frozen-page.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { idsIn, type KnownFile, type KnownFiles } from './sync-parts.ts';
 
 interface Schema extends DBSchema {

@@ -4,8 +4,8 @@
  */
 import { checksumOf } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import { imagesNamedBy } from '#progress/decks/images-in-use.ts';
-import { isPresent } from '#progress/writing/writing.ts';
+import { imagesNamedBy } from '#study/progress/decks/images-in-use.ts';
+import { isPresent } from '#study/progress/writing/writing.ts';
 import { isBundleOf, openBundle } from './bundles.ts';
 import { beginTransfer, type ImageSync, imagesInStorage, noteBundle } from './image-sync.ts';
 import { LARGEST_DOWNLOAD_BYTES } from './limits.ts';

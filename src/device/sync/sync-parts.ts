@@ -1,9 +1,9 @@
 /** What one sync works with, and what comes of it. */
 import type { Result } from '#base/result.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import type { TooManyEvents } from '#progress/log/limits.ts';
-import type { ImageStore } from '#storage/image-store.ts';
-import type { MergeError, ProgressStore, StorageError } from '#storage/progress-store.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import type { TooManyEvents } from '#study/progress/log/limits.ts';
+import type { ImageStore } from '#device/storage/image-store.ts';
+import type { MergeError, ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import type { SyncNetwork } from './http.ts';
 import type { Remote, RemoteError } from './remote.ts';
 import type { Key, Unreadable } from './sealing.ts';

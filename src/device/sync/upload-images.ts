@@ -1,6 +1,6 @@
 /** Packs images into bundles that the storage accepts. Its limit is not known, so we learn it from what it refuses. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { CardImage } from '#storage/image-file.ts';
+import type { CardImage } from '#device/storage/image-file.ts';
 import type { Bytes } from './base64.ts';
 import { bundleBytes, newBundleName, sealBundle } from './bundles.ts';
 import { beginTransfer, type ImageSync, noteBundle } from './image-sync.ts';

@@ -1,6 +1,6 @@
 /** Writes the events that no file holds into this device's own files. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { LogEvent } from '#progress/log/event.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
 import { fileName, parseFileName } from './file-names.ts';
 import { FULL_FILE_CHARACTERS, OPEN_FILE_CHARACTERS } from './limits.ts';
 import { seal } from './sealing.ts';

@@ -1,4 +1,4 @@
-import { designReplies, type DesignRequest } from '#design/replies.ts';
+import { designReplies, type DesignRequest } from '#simulation/design/replies.ts';
 
 async function answer(request: DesignRequest): Promise<void> {
   for await (const reply of designReplies(request)) postMessage(reply);

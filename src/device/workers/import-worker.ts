@@ -2,8 +2,8 @@
  * Makes the preview of a table or of Markdown files off the main thread. It reads the log itself, and asks the page for
  * each picture that a card names.
  */
-import { logReader } from '#storage/log-reader.ts';
-import type { ReadMedium } from '#storage/named-images.ts';
+import { logReader } from '#device/storage/log-reader.ts';
+import type { ReadMedium } from '#device/storage/named-images.ts';
 import { type PreviewPart, sendInParts } from './import/preview-parts.ts';
 import type { Previewed } from './import/preview.ts';
 import type { TextError } from './import/text-cards.ts';

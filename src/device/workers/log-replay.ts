@@ -2,9 +2,9 @@
  * Replays a log off the main thread. The page sends the events in slices, and gets back reports of the progress and
  * then the rows. This code does not open the database.
  */
-import type { LogEvent } from '#progress/log/event.ts';
-import { type Replayed, replayInSlices } from '#progress/projections/replay.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { type Replayed, replayInSlices } from '#study/progress/projections/replay.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
 
 export type RebuildRequest =
   | { readonly kind: 'addEvents'; readonly events: readonly LogEvent[] }

@@ -3,12 +3,12 @@
  * the whole log would block the page. It tells the tabs about changes through the channel that they use among themselves.
  */
 import type { Result } from '#base/result.ts';
-import type { EventBody, EventHead } from '#progress/log/event.ts';
-import type { Instant } from '#scheduling/study-day.ts';
-import { browserDependencies } from '#storage/browser-dependencies.ts';
-import { createIndexedDbStore } from '#storage/indexeddb-store.ts';
-import type { ProgressStore, StorageError } from '#storage/progress-store.ts';
-import { restoreBackup, type RestoreError, type RestoreReport } from '#storage/restoring.ts';
+import type { EventBody, EventHead } from '#study/progress/log/event.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import { browserDependencies } from '#device/storage/browser-dependencies.ts';
+import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
+import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
+import { restoreBackup, type RestoreError, type RestoreReport } from '#device/storage/restoring.ts';
 
 /** The names of the database, and of the channel between tabs. */
 export interface LogNames {

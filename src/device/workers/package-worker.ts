@@ -3,11 +3,11 @@
  * first imports a package. The pages' policy forbids WebAssembly, but does not apply to a worker that is loaded from a file.
  */
 import { failed, type Result } from '#base/result.ts';
-import type { Pause } from '#card-files/limits.ts';
-import type { CardImage } from '#storage/image-file.ts';
-import { type ImageError, openImageStore } from '#storage/image-store.ts';
-import { logReader } from '#storage/log-reader.ts';
-import { imageNamed, imagesNamed, type NamedImage } from '#storage/named-images.ts';
+import type { Pause } from '#study/card-files/limits.ts';
+import type { CardImage } from '#device/storage/image-file.ts';
+import { type ImageError, openImageStore } from '#device/storage/image-store.ts';
+import { logReader } from '#device/storage/log-reader.ts';
+import { imageNamed, imagesNamed, type NamedImage } from '#device/storage/named-images.ts';
 import { type PreviewPart, sendInParts } from './import/preview-parts.ts';
 import { type Planning, previewCards, type Previewed } from './import/preview.ts';
 import { openArchive, type PackageError } from './package/archive.ts';

@@ -2,15 +2,15 @@
  * Tries everything that can happen in a protocol's cluster, in every order, and puts the result into words. It works in
  * slices, and knows nothing about threads or clocks.
  */
-import type { Example } from '#protocols/kit/catalog-entry.ts';
-import { catalog } from '#protocols/catalog.ts';
-import { answerOf, type SettledAnswer } from '#protocols/kit/search-answer.ts';
-import { withShownFaults } from '#protocols/kit/shown-faults.ts';
-import { exampleOf, variationErrorText, type Variation } from '#protocols/kit/variation.ts';
-import { brokenInvariant } from '#simulator/checkers/invariants.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { searchInSlices, type SearchProgress } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
+import type { Example } from '#simulation/protocols/kit/catalog-entry.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { answerOf, type SettledAnswer } from '#simulation/protocols/kit/search-answer.ts';
+import { withShownFaults } from '#simulation/protocols/kit/shown-faults.ts';
+import { exampleOf, variationErrorText, type Variation } from '#simulation/protocols/kit/variation.ts';
+import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { searchInSlices, type SearchProgress } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
 import {
   searchingPath,
   provingRound,

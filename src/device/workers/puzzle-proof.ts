@@ -3,10 +3,10 @@
  * nothing about threads or clocks.
  */
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { loadGame } from '#puzzles/load-game.ts';
-import { moveSentences, proveInSlices } from '#puzzles/prove.ts';
-import { pathToGoalInSlices, type PathToGoal } from '#puzzles/path-to-goal.ts';
-import type { SearchProgress } from '#simulator/search.ts';
+import { loadGame } from '#simulation/puzzles/load-game.ts';
+import { moveSentences, proveInSlices } from '#simulation/puzzles/prove.ts';
+import { pathToGoalInSlices, type PathToGoal } from '#simulation/puzzles/path-to-goal.ts';
+import type { SearchProgress } from '#simulation/simulator/search.ts';
 
 export interface ProofQuestion {
   readonly system: PuzzleSystem;

@@ -3,17 +3,17 @@
  * a file, so this is the only part of the app that can reach the learner's storage.
  */
 import type { Result } from '#base/result.ts';
-import { browserDependencies } from '#storage/browser-dependencies.ts';
-import { openImageStore } from '#storage/image-store.ts';
-import type { SyncNetwork } from '#sync/http.ts';
-import { openKnownFiles } from '#sync/known-files.ts';
-import { openRemote } from '#sync/open-remote.ts';
-import { addressOf, type Pairing } from '#sync/pairing.ts';
-import { importKey } from '#sync/sealing.ts';
-import type { SyncError, SyncProgress, SyncReport } from '#sync/sync-parts.ts';
-import { sync, type SyncOptions } from '#sync/sync.ts';
-import { openSyncedLog } from '#sync/synced-log.ts';
-import { testConnection, type Tested } from '#sync/test-connection.ts';
+import { browserDependencies } from '#device/storage/browser-dependencies.ts';
+import { openImageStore } from '#device/storage/image-store.ts';
+import type { SyncNetwork } from '#device/sync/http.ts';
+import { openKnownFiles } from '#device/sync/known-files.ts';
+import { openRemote } from '#device/sync/open-remote.ts';
+import { addressOf, type Pairing } from '#device/sync/pairing.ts';
+import { importKey } from '#device/sync/sealing.ts';
+import type { SyncError, SyncProgress, SyncReport } from '#device/sync/sync-parts.ts';
+import { sync, type SyncOptions } from '#device/sync/sync.ts';
+import { openSyncedLog } from '#device/sync/synced-log.ts';
+import { testConnection, type Tested } from '#device/sync/test-connection.ts';
 
 export interface SyncRequest {
   readonly pairing: Pairing;

@@ -1,8 +1,8 @@
 /** Upgrades the database, and replies with the result. */
 import { ok } from '#base/result.ts';
-import { browserDependencies } from '#storage/browser-dependencies.ts';
-import { openOrUpgrade, type UpgradeReply, type UpgradeRequest } from '#storage/database.ts';
-import { migrate } from '#storage/migrations.ts';
+import { browserDependencies } from '#device/storage/browser-dependencies.ts';
+import { openOrUpgrade, type UpgradeReply, type UpgradeRequest } from '#device/storage/database.ts';
+import { migrate } from '#device/storage/migrations.ts';
 
 async function upgradeDatabase({ name, oldSchema }: UpgradeRequest): Promise<UpgradeReply> {
   const opened = await openOrUpgrade(

@@ -1,5 +1,5 @@
 /** Answers the questions of a model for one set-up, with the fewest faults that do each harm. All results are plain data. */
-import type { BoardState } from '#simulator/board.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
 import { MOST_FAULTS, type FaultKind } from './faults.ts';
 import { createHarmFinder, type FaultPair, type HarmFinder, type Scope } from './harm-finder.ts';
 import type { AnyHarmSearch, DesignModel, DesignQuestion, SetUp } from './model.ts';

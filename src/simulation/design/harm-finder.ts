@@ -1,7 +1,7 @@
 /** Searches one set-up for the shortest run that does a harm with a given number of faults. */
 import { assert } from '#base/assert.ts';
-import { search } from '#simulator/search.ts';
-import type { System } from '#simulator/system.ts';
+import { search } from '#simulation/simulator/search.ts';
+import type { System } from '#simulation/simulator/system.ts';
 import type { FaultKind } from './faults.ts';
 import type { AnyHarmSearch, DesignModel, DesignSystem, SetUp } from './model.ts';
 import {

@@ -3,8 +3,8 @@
  * says which moves are possible. Counting faults and finding answers is the work of `answers.ts`, so no model holds a
  * verdict.
  */
-import type { System } from '#simulator/system.ts';
-import type { BoardState } from '#simulator/board.ts';
+import type { System } from '#simulation/simulator/system.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
 import type { FaultKind } from './faults.ts';
 import type { StepEvent, Transition } from './step-events.ts';
 

@@ -2,7 +2,7 @@
  * What one step of a design run draws on the timeline. A model has to state this, because two boards don't tell a crash
  * from a shutdown, or show what came and went between them. Nodes are numbered as on the model's board.
  */
-import type { BoardMessage, BoardState } from '#simulator/board.ts';
+import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 
 /**
  * An `action` is something a node does, and a `trouble` is a fault that leaves its lane running. A `fact` is what it holds

@@ -1,8 +1,8 @@
 /** Everything that is wrong with the cluster at one moment, and what repairs it. */
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import type { NetworkFault } from '#simulator/schedule-options.ts';
-import type { World } from '#simulator/world.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { healing, nodesCutOff, reconnecting, splitsAmong } from './cut-links.ts';
 import type { LabSetUp } from './lab-set-up.ts';
 import type { Past } from './settings.ts';

@@ -1,6 +1,6 @@
 /** What a protocol says about the size, options and network that the reader has chosen. */
-import type { Assessment, CatalogEntry, ExampleOptions } from '#protocols/kit/catalog-entry.ts';
-import { variationError } from '#protocols/kit/variation.ts';
+import type { Assessment, CatalogEntry, ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
+import { variationError } from '#simulation/protocols/kit/variation.ts';
 import type { LabSettings } from './settings.ts';
 
 export const sizeOf = (entry: CatalogEntry, settings: LabSettings): number => settings.size ?? entry.sizes?.[0] ?? 0;

@@ -1,8 +1,8 @@
 /** The cut links of a world, put together in the way in which people speak about them. */
 import { groupedBy } from '#base/grouped-by.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import { isCut, type World } from '#simulator/world.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import { isCut, type World } from '#simulation/simulator/world.ts';
 
 export type NodePair = readonly [NodeId, NodeId];
 type Cuts = Pick<World<AnyProtocol>, 'cuts'>;

@@ -1,9 +1,9 @@
 /** What the reader can do to a node, a message or the network, at a given moment. */
-import { handlesOf } from '#simulator/board.ts';
-import type { Move } from '#simulator/move.ts';
-import { moves } from '#simulator/moves.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import { isCut, type Packet, type World } from '#simulator/world.ts';
+import { handlesOf } from '#simulation/simulator/board.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import { isCut, type Packet, type World } from '#simulation/simulator/world.ts';
 import { healing, linkOf, nodesCutOff, reconnecting } from './cut-links.ts';
 import type { LabSetUp } from './lab-set-up.ts';
 

@@ -2,12 +2,12 @@
  * A run that continues for as long as somebody asks, and that can be interfered with at any moment. It keeps what has
  * happened lately, and checks each world. It knows no clock and no screen.
  */
-import type { Move } from '#simulator/move.ts';
-import { moves } from '#simulator/moves.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { NetworkFault } from '#simulator/schedule-options.ts';
-import { startRun, type Happening } from '#simulator/schedule.ts';
-import type { World } from '#simulator/world.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
+import { startRun, type Happening } from '#simulation/simulator/schedule.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import type { LabSetUp } from './lab-set-up.ts';
 import { isFault } from './narration/fault-words.ts';
 import type { LabEvent } from './narration/lab-event.ts';

@@ -1,15 +1,15 @@
 /** A protocol's example, set up as the lab's settings say. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { Assessment, CatalogEntry, Example } from '#protocols/kit/catalog-entry.ts';
-import { anyFault, faultSaid } from '#simulator/scripted-faults.ts';
-import { exampleOf, variationErrorText, type Variation } from '#protocols/kit/variation.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { NetworkFault, ScheduleOptions } from '#simulator/schedule-options.ts';
-import type { TimedRun } from '#simulator/schedule.ts';
-import { initialWorld } from '#simulator/apply.ts';
-import { nodeName } from '#simulator/node-name.ts';
-import type { RunConfig, World } from '#simulator/world.ts';
+import type { Assessment, CatalogEntry, Example } from '#simulation/protocols/kit/catalog-entry.ts';
+import { anyFault, faultSaid } from '#simulation/simulator/scripted-faults.ts';
+import { exampleOf, variationErrorText, type Variation } from '#simulation/protocols/kit/variation.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { NetworkFault, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
+import type { TimedRun } from '#simulation/simulator/schedule.ts';
+import { initialWorld } from '#simulation/simulator/apply.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
+import type { RunConfig, World } from '#simulation/simulator/world.ts';
 import { assessmentOf } from './assessment.ts';
 import type { Guide } from './guides/guide.ts';
 import { guideOf } from './guides/guides.ts';

@@ -1,6 +1,6 @@
 /** One moment of a run, and what moves at that moment: the messages on their way and the timers that run down. */
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import type { Packet, World } from '#simulator/world.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import type { Packet, World } from '#simulation/simulator/world.ts';
 import { optionsOf } from './assessment.ts';
 import { kindOf, type ShownKind } from './guides/guide.ts';
 import type { StartedRun } from './start-run.ts';

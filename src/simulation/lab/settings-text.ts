@@ -1,5 +1,5 @@
 /** A set-up as the text of a link, and back. Short, and readable by whoever gets it: `protocol=raft&size=5&loss=0.1`. */
-import type { NetworkFault } from '#simulator/schedule-options.ts';
+import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
 import {
   labFaultKinds,
   limits,

@@ -1,4 +1,4 @@
-import type { NetworkFault } from '#simulator/schedule-options.ts';
+import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
 
 /** What a run of the lab is made from. Whatever is absent is as the protocol's own example has it. */
 

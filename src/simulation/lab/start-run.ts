@@ -1,9 +1,9 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { hasDigest } from '#protocols/earlier-states.ts';
-import { shortDigest } from '#simulator/digest.ts';
-import { moves } from '#simulator/moves.ts';
-import { scriptLine } from '#simulator/script-line.ts';
-import { systemOf } from '#simulator/system.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { hasDigest } from '#simulation/protocols/earlier-states.ts';
+import { shortDigest } from '#simulation/simulator/digest.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
 import { createLabRun, type LabRun, nothingYet } from './lab-run.ts';
 import { labSetUp, type LabSetUp } from './lab-set-up.ts';
 import type { LabSettings, RunPlace } from './settings.ts';

@@ -4,13 +4,13 @@
  * links are slow in it, some timers fire often, and some kinds of faults do not happen at all.
  */
 import { randomFrom, type Random } from '#base/random.ts';
-import type { Example } from '#protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { brokenInvariant } from '#simulator/checkers/invariants.ts';
-import type { Move } from '#simulator/move.ts';
-import { moves } from '#simulator/moves.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
+import type { Example } from '#simulation/protocols/kit/catalog-entry.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 type AnyMove = Move<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;

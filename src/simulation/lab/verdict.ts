@@ -1,11 +1,15 @@
 /** Whether a run keeps what its protocol promises, asked world by world; and the words and the picture of what broke. */
-import { operationText, eventsOfRegister, type RegisterProtocol } from '#protocols/kit/families/register-history.ts';
-import { brokenInvariant, type Invariant } from '#simulator/checkers/invariants.ts';
-import { linearizable } from '#simulator/checkers/linearizable.ts';
-import type { Operation } from '#simulator/checkers/history.ts';
-import { register, type RegisterOp } from '#simulator/checkers/specs.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
+import {
+  operationText,
+  eventsOfRegister,
+  type RegisterProtocol,
+} from '#simulation/protocols/kit/families/register-history.ts';
+import { brokenInvariant, type Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { linearizable } from '#simulation/simulator/checkers/linearizable.ts';
+import type { Operation } from '#simulation/simulator/checkers/history.ts';
+import { register, type RegisterOp } from '#simulation/simulator/checkers/specs.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 type AnyWorld = World<AnyProtocol>;
 

@@ -1,10 +1,10 @@
 /** What the lab says. */
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Operation } from '#simulator/checkers/history.ts';
-import type { RegisterOp } from '#simulator/checkers/specs.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { RunConfig, World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Operation } from '#simulation/simulator/checkers/history.ts';
+import type { RegisterOp } from '#simulation/simulator/checkers/specs.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { RunConfig, World } from '#simulation/simulator/world.ts';
 import type { LabSetUp } from './lab-set-up.ts';
 import type { Moment } from './moment.ts';
 import type { LabFault, LabFaultKind } from './settings.ts';

@@ -1,11 +1,11 @@
 /** The one narrator of the lab and the puzzles. It knows single moves, and nothing about time or screens. */
-import type { ExampleOptions } from '#protocols/kit/catalog-entry.ts';
-import { transition } from '#simulator/apply.ts';
-import type { Move } from '#simulator/move.ts';
-import { nodeName } from '#simulator/node-name.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import { moveSentence, packetNoun } from '#simulator/sentence.ts';
-import type { NodeState, RunConfig, World } from '#simulator/world.ts';
+import type { ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
+import { transition } from '#simulation/simulator/apply.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import { moveSentence, packetNoun } from '#simulation/simulator/sentence.ts';
+import type { NodeState, RunConfig, World } from '#simulation/simulator/world.ts';
 import { nodeFaultWords } from './fault-words.ts';
 import type { NodeMove, ProtocolWords, Telling, Told } from './protocol-words.ts';
 import { protocolWords } from './catalog.ts';

@@ -2,7 +2,7 @@
  * The words of a protocol say what a node has decided in one move, and why. They come from the state of the node
  * and from what it sent, so they stay true when a rule is switched off.
  */
-import type { ExampleOptions } from '#protocols/kit/catalog-entry.ts';
+import type { ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
 import type {
   AnyProtocol,
   DurableOf,
@@ -12,8 +12,8 @@ import type {
   ResponseOf,
   TimerOf,
   VolatileOf,
-} from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
+} from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 export interface ProtocolWords<P extends AnyProtocol = AnyProtocol> {
   readonly message: (step: NodeMove<P>, message: MessageOf<P>) => Telling;

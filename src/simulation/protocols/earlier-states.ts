@@ -3,8 +3,8 @@
  * stayed the same, this gives the state as that release wrote it, so that its links still open.
  */
 import type { EtcdWatchDurable } from './etcd-watch/protocol.ts';
-import { shortDigest } from '#simulator/digest.ts';
-import type { System } from '#simulator/system.ts';
+import { shortDigest } from '#simulation/simulator/digest.ts';
+import type { System } from '#simulation/simulator/system.ts';
 
 /** Whether `end` is the digest of this state, in this release or an earlier one. */
 export function hasDigest<State>(system: Pick<System<State, never>, 'toJson'>, state: State, end: string): boolean {

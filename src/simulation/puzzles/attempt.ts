@@ -11,7 +11,7 @@ import { tapOf, tapsIn, type Choice, type Tap } from './guide/taps.ts';
 import type { RoundInPlay } from './round-in-play.ts';
 import { testOf } from './condition.ts';
 import { isClaimRight } from './judge.ts';
-import { lastState, type Replay } from '#simulator/replay.ts';
+import { lastState, type Replay } from '#simulation/simulator/replay.ts';
 
 interface LostRun {
   readonly mistake: Mistake;

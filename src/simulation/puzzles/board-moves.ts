@@ -1,4 +1,4 @@
-import type { Handle } from '#simulator/board.ts';
+import type { Handle } from '#simulation/simulator/board.ts';
 import type { Game } from './game.ts';
 
 /** A move that is possible now, and the things on the board on which it can be made. */

@@ -1,8 +1,8 @@
 /** Conditions that the content puts on the states of a game: goals, bounds, and the states that a strategy avoids. */
 import { assert } from '#base/assert.ts';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
-import type { Observations, Observed } from '#protocols/kit/catalog-entry.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
+import type { Observations, Observed } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 
 /** What a condition can refer to by name. */
 export interface ConditionScope<State> {

@@ -5,9 +5,9 @@
 import type { Result } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { DrawnEvent, GameTelling } from './games/game-entry.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { System } from '#simulator/system.ts';
-import type { RunConfig } from '#simulator/world.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { System } from '#simulation/simulator/system.ts';
+import type { RunConfig } from '#simulation/simulator/world.ts';
 import type { ConditionScope } from './condition.ts';
 
 export interface Game<State = unknown, GameMove = unknown> extends ConditionScope<State>, GameTelling<State, GameMove> {

@@ -4,7 +4,7 @@
  */
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Claim, Reason, Round } from '#content/puzzles/puzzle.ts';
-import { lastState, type Replay } from '#simulator/replay.ts';
+import { lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { Game } from './game.ts';
 import { liveText, testOf } from './condition.ts';
 

@@ -1,7 +1,7 @@
 /** How a puzzle restricts a system: which states are not explored, and which moves the player does not have. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import type { System } from '#simulator/system.ts';
+import type { System } from '#simulation/simulator/system.ts';
 import type { GameError } from './game.ts';
 import { conditionErrors, testOf, type ConditionScope } from './condition.ts';
 

@@ -1,10 +1,10 @@
 import { failed, ok } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { variationError, variationErrorPath, variationErrorText } from '#protocols/kit/variation.ts';
+import { variationError, variationErrorPath, variationErrorText } from '#simulation/protocols/kit/variation.ts';
 import type { GameEntry } from './games/game-entry.ts';
 import { games } from './games/games.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { catalog } from '#protocols/catalog.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
 import type { GameResult } from './game.ts';
 import { boundOf, limited, movesBound } from './limits.ts';
 import { worldGame } from './world-game.ts';

@@ -3,8 +3,8 @@
  * position from which there was one.
  */
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
-import type { SearchProgress } from '#simulator/search.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
+import type { SearchProgress } from '#simulation/simulator/search.ts';
 import type { Game } from './game.ts';
 import { proveInSlices, type ProofOptions } from './prove.ts';
 

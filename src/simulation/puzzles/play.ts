@@ -2,8 +2,8 @@
  * Lets the learner run a system by hand, one move at a time. It remembers the moves made so far and the other sequences
  * of moves that the learner has tried, so that they can return to them. It knows nothing about screens.
  */
-import { backTo, play, replayAll, type Replay } from '#simulator/replay.ts';
-import type { System } from '#simulator/system.ts';
+import { backTo, play, replayAll, type Replay } from '#simulation/simulator/replay.ts';
+import type { System } from '#simulation/simulator/system.ts';
 
 /** A sequence of moves. Each number is the index of the move among all that were possible at that point. */
 export type MovePath = readonly number[];

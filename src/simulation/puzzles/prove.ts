@@ -5,8 +5,8 @@
 import { assert } from '#base/assert.ts';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Trap } from '#content/puzzles/puzzle.ts';
-import { indexesOf, replayAll, lastState } from '#simulator/replay.ts';
-import { searchInSlices, type Impossible, type SearchProgress, type Unknown } from '#simulator/search.ts';
+import { indexesOf, replayAll, lastState } from '#simulation/simulator/replay.ts';
+import { searchInSlices, type Impossible, type SearchProgress, type Unknown } from '#simulation/simulator/search.ts';
 import type { Game } from './game.ts';
 import { testOf } from './condition.ts';
 import { allowing } from './limits.ts';

@@ -1,6 +1,6 @@
 /** Says why a round refuses a move, because a move that just vanishes looks like a bug in the app. */
 import type { Round } from '#content/puzzles/puzzle.ts';
-import type { ForbiddenMove } from '#simulator/board.ts';
+import type { ForbiddenMove } from '#simulation/simulator/board.ts';
 import type { Game } from './game.ts';
 import { testOf } from './condition.ts';
 import { allowing } from './limits.ts';

@@ -3,10 +3,10 @@
  * the puzzle has changed since.
  */
 import { failed, ok, type Result } from '#base/result.ts';
-import { shortDigest } from '#simulator/digest.ts';
-import { replayAll, lastState, type Replay } from '#simulator/replay.ts';
-import type { System } from '#simulator/system.ts';
-import { hasDigest } from '#protocols/earlier-states.ts';
+import { shortDigest } from '#simulation/simulator/digest.ts';
+import { replayAll, lastState, type Replay } from '#simulation/simulator/replay.ts';
+import type { System } from '#simulation/simulator/system.ts';
+import { hasDigest } from '#simulation/protocols/earlier-states.ts';
 
 export interface SharedRun {
   readonly puzzle: string;

@@ -1,6 +1,6 @@
 /** Lets a game speak the words of its story. Its states and the numbers of its moves stay as they are. */
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import type { Game } from './game.ts';
 
 type Words = PuzzleSystem['words'];

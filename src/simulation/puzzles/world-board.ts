@@ -1,10 +1,10 @@
 /** The board of a cluster as a puzzle shows it: with what a player needs to decide, and without what the round never uses. */
-import type { Example } from '#protocols/kit/catalog-entry.ts';
-import { boardOf, isClient, type BoardNode, type BoardState } from '#simulator/board.ts';
-import type { Move } from '#simulator/move.ts';
-import { nodeName } from '#simulator/node-name.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import type { RunConfig, World } from '#simulator/world.ts';
+import type { Example } from '#simulation/protocols/kit/catalog-entry.ts';
+import { boardOf, isClient, type BoardNode, type BoardState } from '#simulation/simulator/board.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
 type AnyWorld = World<AnyProtocol>;
 

@@ -1,6 +1,6 @@
 import type { CardPart } from '#content/own-cards/own-card-id.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import type { ImportedMemory } from '#scheduling/imported-memory.ts';
+import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
 import type { Remark } from './remark.ts';
 import type { Row } from './rows.ts';
 

@@ -1,7 +1,7 @@
 /** Translates what another app knows about a card into our memory and due day. */
-import { LONGEST_INTERVAL_DAYS } from '#scheduling/fuzz.ts';
-import { type ImportedMemory, MOST_DAYS_PER_STABILITY } from '#scheduling/imported-memory.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import { LONGEST_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
+import { type ImportedMemory, MOST_DAYS_PER_STABILITY } from '#study/scheduling/imported-memory.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 
 export interface OtherSchedule {
   readonly dueDay: StudyDay;

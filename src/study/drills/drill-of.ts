@@ -3,7 +3,7 @@ import { hashText, randomFrom } from '#base/random.ts';
 import type { Item, ItemHead } from '#content/questions/item.ts';
 import { families } from './catalog.ts';
 import { drawUntil } from './chance.ts';
-import { drillId, parseDrillId, type DrillOptions, type Level } from '#assessment/drill-head.ts';
+import { drillId, parseDrillId, type DrillOptions, type Level } from '#study/assessment/drill-head.ts';
 import { laidOut } from '#content/questions/question-layout.ts';
 import { BEFORE_ANY_SENTENCE } from '#content/questions/question-words.ts';
 import type { Family } from './family.ts';

@@ -1,6 +1,6 @@
 import type { Deck, DeckCard } from '#content/compiled.ts';
-import { isTaught, playedSteps } from '#progress/course/played-steps.ts';
-import type { CardSource } from '#progress/projections/rows.ts';
+import { isTaught, playedSteps } from '#study/progress/course/played-steps.ts';
+import type { CardSource } from '#study/progress/projections/rows.ts';
 import { cardsOfConcept } from './cards-of-concept.ts';
 import type { StudyRows } from './collection.ts';
 

@@ -1,5 +1,5 @@
 import type { Deck, DeckCard } from '#content/compiled.ts';
-import { measuredCards } from '#scheduling/concept-memory.ts';
+import { measuredCards } from '#study/scheduling/concept-memory.ts';
 
 /** A key concept has the cards that its memory is measured by, and a term has those that name it. */
 export function cardsOfConcept({ cards, concepts }: Pick<Deck, 'cards' | 'concepts'>, id: string): readonly DeckCard[] {

@@ -2,10 +2,10 @@
 import type { Deck, DeckCard } from '#content/compiled.ts';
 import { isOwnCardId, keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
-import type { Standing } from '#progress/course/standing.ts';
-import type { CardRow, OwnDeckRow, Rows } from '#progress/projections/rows.ts';
-import { isBuried } from '#scheduling/next-day.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { Standing } from '#study/progress/course/standing.ts';
+import type { CardRow, OwnDeckRow, Rows } from '#study/progress/projections/rows.ts';
+import { isBuried } from '#study/scheduling/next-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 
 /** Everything that decides what a learner studies today. */
 export interface StudyRows extends Standing {

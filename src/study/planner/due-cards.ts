@@ -1,7 +1,7 @@
 /** Gathers the cards that are due, including those whose missed questions come back. */
-import type { MissedQuestion } from '#progress/projections/rows.ts';
-import { type ReviewCard, isBuried, isDueBy, isDueOn } from '#scheduling/next-day.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { MissedQuestion } from '#study/progress/projections/rows.ts';
+import { type ReviewCard, isBuried, isDueBy, isDueOn } from '#study/scheduling/next-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, isCurrent, ownRowsOf } from './collection.ts';
 import { getDueMisses } from './missed-questions.ts';
 import { dueOwnCards, importedDueDays } from './own-cards.ts';

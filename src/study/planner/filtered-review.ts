@@ -3,9 +3,9 @@
  * none, it studies more: as in Anki, they then get the day's minutes and number of new cards for themselves. The grades
  * are ordinary ones, so Today counts them afterwards.
  */
-import type { MissedQuestion } from '#progress/projections/rows.ts';
-import { slotsIn } from '#scheduling/review-time.ts';
-import type { QueuedCard } from '#scheduling/session.ts';
+import type { MissedQuestion } from '#study/progress/projections/rows.ts';
+import { slotsIn } from '#study/scheduling/review-time.ts';
+import type { QueuedCard } from '#study/scheduling/session.ts';
 import { type Collection, memoized, ownRowsOf, postponedRowsOf } from './collection.ts';
 import { cardsToRetry, dueCourseCards } from './due-cards.ts';
 import { fillSlots } from './limit.ts';

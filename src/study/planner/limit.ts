@@ -1,8 +1,8 @@
 /** Decides which cards a review has time for. Time is counted in slots, each of which is one card. */
-import type { ReviewCard } from '#scheduling/next-day.ts';
-import { SECONDS_PER_CARD, slotsIn } from '#scheduling/review-time.ts';
-import type { QueuedCard } from '#scheduling/session.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { ReviewCard } from '#study/scheduling/next-day.ts';
+import { SECONDS_PER_CARD, slotsIn } from '#study/scheduling/review-time.ts';
+import type { QueuedCard } from '#study/scheduling/session.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, courseRowsOf, postponedRowsOf } from './collection.ts';
 import { reviewMinutesOn } from './rhythm.ts';
 

@@ -1,5 +1,5 @@
 /** Decides when to ask whether a deadline's weekdays are still right. The answer never changes the plan by itself. */
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { StudyRows } from './collection.ts';
 import { isChosenDay } from './deadline-pace.ts';
 import { activeDays } from './recent-days.ts';

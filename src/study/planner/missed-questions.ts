@@ -3,9 +3,9 @@
  * card only gives it a place in the review.
  */
 import { majorOf } from '#content/revision.ts';
-import type { MissedQuestion } from '#progress/projections/rows.ts';
-import { isBuried, isImpossible } from '#scheduling/next-day.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { MissedQuestion } from '#study/progress/projections/rows.ts';
+import { isBuried, isImpossible } from '#study/scheduling/next-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, memoized } from './collection.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Puts the cards that a review has time for in the order in which it asks them. */
 import type { Deck, DeckCard } from '#content/compiled.ts';
-import { hasTimeForCard } from '#scheduling/review-time.ts';
-import { OTHERS_BEFORE_RETURN, type QueuedCard } from '#scheduling/session.ts';
+import { hasTimeForCard } from '#study/scheduling/review-time.ts';
+import { OTHERS_BEFORE_RETURN, type QueuedCard } from '#study/scheduling/session.ts';
 import type { CardGroups } from './limit.ts';
 import { type MixedCard, mixed } from './mix.ts';
 

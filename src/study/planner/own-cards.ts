@@ -3,8 +3,8 @@
  * day, because its cards give each other away.
  */
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import { type ReviewCard, isBuried, isDueOn } from '#scheduling/next-day.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import { type ReviewCard, isBuried, isDueOn } from '#study/scheduling/next-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { Collection } from './collection.ts';
 
 const unread = { memory: null, lastDay: null, buriedUntil: null, isSureAndWrong: false, isSuspended: false };

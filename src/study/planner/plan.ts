@@ -2,9 +2,9 @@
  * The queue holds everything that could be reviewed on a day, and the plan says how much of it is asked for, alongside which
  * step of the course. Whatever a screen says about today or a coming day comes from here.
  */
-import { isBuried } from '#scheduling/next-day.ts';
-import type { QueuedCard } from '#scheduling/session.ts';
-import { type Instant, dayStartMs } from '#scheduling/study-day.ts';
+import { isBuried } from '#study/scheduling/next-day.ts';
+import type { QueuedCard } from '#study/scheduling/session.ts';
+import { type Instant, dayStartMs } from '#study/scheduling/study-day.ts';
 import { type Collection, memoized } from './collection.ts';
 import { cardsToRetry, countOfDue } from './due-cards.ts';
 import { deadlineCards } from './new-cards.ts';

@@ -1,5 +1,5 @@
 /** Chooses the optional check question that follows a review, so that the learner also applies what a card says. */
-import { withoutTwinsOf } from '#assessment/twins.ts';
+import { withoutTwinsOf } from '#study/assessment/twins.ts';
 import type { CheckBank, DeckCard } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Collection } from './collection.ts';

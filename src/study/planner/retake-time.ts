@@ -1,7 +1,7 @@
 /** Says when Today will ask for a failed check again, for the screens that report the failure. */
 import type { ModuleSummary } from '#content/compiled.ts';
-import { checkStep } from '#progress/course/next-step.ts';
-import { dayStartMs } from '#scheduling/study-day.ts';
+import { checkStep } from '#study/progress/course/next-step.ts';
+import { dayStartMs } from '#study/scheduling/study-day.ts';
 import type { Day } from './day.ts';
 import { COURSE_DAYS_BEFORE_RETAKE, findOnlyFailureDay } from './retake.ts';
 import { dayPlan } from './tasks.ts';

@@ -1,9 +1,9 @@
 /** When a failed check is asked for again. Apart from these rules, it waits until the end of the course. */
 import type { ModuleSummary } from '#content/compiled.ts';
-import { lastWorkIn, type Standing } from '#progress/course/standing.ts';
-import type { DayRow } from '#progress/projections/rows.ts';
-import { studyDayOf, type Instant, type StudyDay } from '#scheduling/study-day.ts';
-import { stepInModule, type CourseStep } from '#progress/course/next-step.ts';
+import { lastWorkIn, type Standing } from '#study/progress/course/standing.ts';
+import type { DayRow } from '#study/progress/projections/rows.ts';
+import { studyDayOf, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
+import { stepInModule, type CourseStep } from '#study/progress/course/next-step.ts';
 
 export const COURSE_DAYS_BEFORE_RETAKE = 2;
 

@@ -2,11 +2,11 @@
  * Answers when something comes back, for every screen that says so. It asks the plan about the later day, so the
  * answers hold if the learner does nothing until then.
  */
-import type { CardRow } from '#progress/projections/rows.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
 import { type Collection, isCurrent } from './collection.ts';
 import { nextReviewDay, reviewDayOf } from './rhythm.ts';
-import { askedOn, dueOn } from '#scheduling/next-day.ts';
-import { describeDue, type StudyDay } from '#scheduling/study-day.ts';
+import { askedOn, dueOn } from '#study/scheduling/next-day.ts';
+import { describeDue, type StudyDay } from '#study/scheduling/study-day.ts';
 import { getOpenMisses } from './missed-questions.ts';
 import { importedDueDays } from './own-cards.ts';
 import { isAsked, openReview } from './plan.ts';

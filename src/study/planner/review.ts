@@ -3,11 +3,11 @@
  * how many of them the day asks for. This file loads before the first card, so it must not import the plan.
  */
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
-import type { CardRow, MissedQuestion } from '#progress/projections/rows.ts';
-import { isImpossible } from '#scheduling/next-day.ts';
-import { forgettingRatio } from '#scheduling/own-forgetting.ts';
-import { hasTimeForCard } from '#scheduling/review-time.ts';
-import type { QueuedCard } from '#scheduling/session.ts';
+import type { CardRow, MissedQuestion } from '#study/progress/projections/rows.ts';
+import { isImpossible } from '#study/scheduling/next-day.ts';
+import { forgettingRatio } from '#study/scheduling/own-forgetting.ts';
+import { hasTimeForCard } from '#study/scheduling/review-time.ts';
+import type { QueuedCard } from '#study/scheduling/session.ts';
 import { type Collection, memoized } from './collection.ts';
 import { type DueCards, cardsToRetry, countOfDue, dueByOf, dueCards } from './due-cards.ts';
 import { type CardGroups, type ReviewTime, fillSlots, roomForOwnCards, timeLeft, timeOfDay } from './limit.ts';

@@ -1,7 +1,7 @@
 /** Tells a break from days on which there was nothing to do. */
-import type { CardRow } from '#progress/projections/rows.ts';
-import { isBuried } from '#scheduling/next-day.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { isBuried } from '#study/scheduling/next-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, isCurrent } from './collection.ts';
 import { importedDueDays } from './own-cards.ts';
 import { getLastVisit } from './recent-days.ts';

@@ -1,6 +1,6 @@
 import { computed, signal, type ReadonlySignal } from '@preact/signals';
-import type { NavigationService } from '#services/device/navigation-service.ts';
-import type { UpdateService } from '#services/updates/update-service.ts';
+import type { NavigationService } from '#device/services/device/navigation-service.ts';
+import type { UpdateService } from '#device/services/updates/update-service.ts';
 import { createRouter, type Router } from './router.ts';
 
 /**

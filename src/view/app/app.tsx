@@ -1,9 +1,9 @@
 import { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { documentTitle } from '#features/page/screen.ts';
-import { CAME_FROM } from '#services/device/navigation-service.ts';
-import { ServicesContext, type Services } from '#services/services.ts';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { stylesOfPage } from '#ui/styles/stylesheets.ts';
+import { documentTitle } from '#view/features/page/screen.ts';
+import { CAME_FROM } from '#device/services/device/navigation-service.ts';
+import { ServicesContext, type Services } from '#device/services/services.ts';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { stylesOfPage } from '#view/ui/styles/stylesheets.ts';
 import type { AppNavigation } from './app-navigation.ts';
 import { Layout } from './layout.tsx';
 import { openPage, type Page } from './page.ts';

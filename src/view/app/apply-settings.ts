@@ -1,7 +1,7 @@
-import { defaultSettings } from '#progress/log/settings.ts';
-import { readFirstPaint } from '#services/device/first-paint.ts';
-import type { Services } from '#services/services.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
+import { readFirstPaint } from '#device/services/device/first-paint.ts';
+import type { Services } from '#device/services/services.ts';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
 /** Keeps the page in step with the settings, wherever they are changed: here, in another tab, or by a restore. */
 export function applySettings({ progress, device }: Services): void {

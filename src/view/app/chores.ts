@@ -1,9 +1,9 @@
 /** What the app does after its start, each in a moment of its own when the browser is idle. */
-import { isInstallLineDue } from '#features/saving/install-line-due.ts';
-import { dismiss } from '#services/device/dismissals.ts';
-import { whenIdle } from '#services/device/when-idle.ts';
-import type { Services } from '#services/services.ts';
-import { allStyles } from '#ui/styles/stylesheets.ts';
+import { isInstallLineDue } from '#view/features/saving/install-line-due.ts';
+import { dismiss } from '#device/services/device/dismissals.ts';
+import { whenIdle } from '#device/services/device/when-idle.ts';
+import type { Services } from '#device/services/services.ts';
+import { allStyles } from '#view/ui/styles/stylesheets.ts';
 import { keepPlace } from './keep-place.ts';
 
 /** `isHeld` says whether the learner is in the middle of something. */
@@ -15,9 +15,9 @@ export function startChores(services: Services, isHeld: () => boolean): void {
     // A tab of the browser cannot tell later that the app is installed.
     if (install === 'installed') dismiss('installDismissed');
   });
-  whenIdle(async () => (await import('#services/updates/update-notes.ts')).loadUpdateNotes(services.content));
+  whenIdle(async () => (await import('#device/services/updates/update-notes.ts')).loadUpdateNotes(services.content));
   whenIdle(async () => (await import('./remember-days.ts')).keepRememberingDays(services, isHeld));
-  whenIdle(async () => (await import('#services/study/old-texts.ts')).moveOldTextsToLog(services));
+  whenIdle(async () => (await import('#device/services/study/old-texts.ts')).moveOldTextsToLog(services));
   whenIdle(async () => (await import('./copy-weekly.ts')).copyWeekly(services.snapshots));
   whenIdle(async () => (await import('./protect-storage.ts')).keepStorageProtected(services, isHeld));
   // Earlier releases put a number on the app's icon, which would otherwise stay there for ever.

@@ -1,5 +1,5 @@
-import type { SnapshotService } from '#services/snapshots/snapshot-service.ts';
-import { whenIdle } from '#services/device/when-idle.ts';
+import type { SnapshotService } from '#device/services/snapshots/snapshot-service.ts';
+import { whenIdle } from '#device/services/device/when-idle.ts';
 
 /**
  * Copies the log once a week. An app can stay open for weeks without being started again, so this also checks each time

@@ -1,20 +1,20 @@
 import { leftOut } from '#base/left-out.ts';
 import { contentFiles } from 'virtual:content';
-import { createBrowserDevice } from '#services/device/browser-device.ts';
-import { systemClock } from '#services/device/clock.ts';
-import { fetchedContent } from '#services/content/fetched-content.ts';
-import { keptText } from '#services/device/kept-text.ts';
-import { createJournal, type Journal } from '#services/journal/journal.ts';
-import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
-import { newToken } from '#storage/new-token.ts';
-import type { Services } from '#services/services.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import { reloadOnMissingChunk } from '#services/updates/chunk-reload.ts';
-import { createUpdateService, type UpdateService } from '#services/updates/update-service.ts';
-import { lazyProgress } from '#services/study/lazy-progress.ts';
-import type { SyncControls } from '#services/sync-switch.ts';
-import { lazyService } from '#services/lazy-service.ts';
-import type { ProgressStore } from '#storage/progress-store.ts';
+import { createBrowserDevice } from '#device/services/device/browser-device.ts';
+import { systemClock } from '#device/services/device/clock.ts';
+import { fetchedContent } from '#device/services/content/fetched-content.ts';
+import { keptText } from '#device/services/device/kept-text.ts';
+import { createJournal, type Journal } from '#device/services/journal/journal.ts';
+import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
+import { newToken } from '#device/storage/new-token.ts';
+import type { Services } from '#device/services/services.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import { reloadOnMissingChunk } from '#device/services/updates/chunk-reload.ts';
+import { createUpdateService, type UpdateService } from '#device/services/updates/update-service.ts';
+import { lazyProgress } from '#device/services/study/lazy-progress.ts';
+import type { SyncControls } from '#device/services/sync-switch.ts';
+import { lazyService } from '#device/services/lazy-service.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
 import { pageAgeMs } from './page-age.ts';
 
@@ -34,7 +34,7 @@ export function createServices(): RunningServices {
     import('./open-progress.ts').then(({ openProgress }) => openProgress(device.compareLog)),
   );
   const images = lazyService(() =>
-    import('#storage/image-store.ts').then(({ openImageStore }) => openImageStore(storageName('imageDatabase'))),
+    import('#device/storage/image-store.ts').then(({ openImageStore }) => openImageStore(storageName('imageDatabase'))),
   );
   const progress: ProgressStore = { ...log, deleteEverything: () => deleteAll(log, journal) };
   const content = fetchedContent({
@@ -45,7 +45,7 @@ export function createServices(): RunningServices {
   const searches = lazyService(() =>
     import.meta.env.WITHOUT_LAB
       ? leftOut()
-      : import('#services/simulation/worker-search.ts').then(({ runSearch, runProof, runPathSearch }) => ({
+      : import('#device/services/simulation/worker-search.ts').then(({ runSearch, runProof, runPathSearch }) => ({
           run: runSearch,
           prove: runProof,
           findPath: runPathSearch,
@@ -58,7 +58,7 @@ export function createServices(): RunningServices {
   const snapshots = lazyService(async () => (await openBackup()).snapshots);
   let sync: SyncControls | undefined;
   const openSync = async (): Promise<SyncControls> => {
-    const open = await (await import('#features/sync/sync-entry.ts')).loadSync();
+    const open = await (await import('#view/features/sync/sync-entry.ts')).loadSync();
     return (sync ??= open({ progress, clock, device, finishWriting }));
   };
   const navigation = createNavigation(update, async () => {
@@ -89,8 +89,8 @@ const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
 /** Also deletes the answers that are not in the log yet, and what older apps have kept outside it. */
 async function deleteAll(log: ProgressStore, journal: Journal): ReturnType<ProgressStore['deleteEverything']> {
   const [{ deleteOldTexts }, { isInterrupted }] = await Promise.all([
-    import('#services/study/old-texts.ts'),
-    import('#storage/interruptible.ts'),
+    import('#device/services/study/old-texts.ts'),
+    import('#device/storage/interruptible.ts'),
   ]);
   const deleted = await log.deleteEverything();
   // After an interruption, the journal may hold answers that were given since.

@@ -2,7 +2,7 @@
  * Ignores the second half of a double tap if the first half has put another control under the finger, such as Next
  * after an answer. A control that stays as it was can be tapped as quickly as the learner likes.
  */
-import { isDoubleTap } from '#features/cards/double-tap.ts';
+import { isDoubleTap } from '#view/features/cards/double-tap.ts';
 
 interface Tap {
   readonly control: Element;

@@ -1,12 +1,12 @@
 import { useEffect, useMemo } from 'preact/hooks';
-import { createBackupModel } from '#features/backup/backup-model.ts';
-import { BackupOutcome } from '#features/backup/backup-outcome.tsx';
-import { EarlierCopies } from '#features/backup/earlier-copies.tsx';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { ScreenHeader } from '#ui/layout/screen-header.tsx';
+import { createBackupModel } from '#view/features/backup/backup-model.ts';
+import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
+import { EarlierCopies } from '#view/features/backup/earlier-copies.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';
 
 /**
  * Shown when a bug has broken a page. The progress is still in the log, so the learner can save it here before doing

@@ -1,5 +1,5 @@
-import { readFirstPaint } from '#services/device/first-paint.ts';
-import type { Services } from '#services/services.ts';
+import { readFirstPaint } from '#device/services/device/first-paint.ts';
+import type { Services } from '#device/services/services.ts';
 
 /** A longer log cannot be made of settings alone, so it need not be read. */
 const MOST_SETTINGS = 100;

@@ -2,7 +2,7 @@
  * A safety net for screens that remove the focused control without saying where the focus goes. If it fell to the
  * document, a screen reader would say nothing, and its user would have to find their place again.
  */
-import { moveFocus } from '#ui/layout/focus.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 
 /** Text fields are left out, because focusing one opens the keyboard of a phone. */
 const SAYABLE = 'h1, h2, h3, p, legend, summary, button, a[href]';

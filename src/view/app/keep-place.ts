@@ -3,9 +3,9 @@
  * it when an ancestor's width, margin or padding changes, as the frame's do. The old layout is gone by the time of the
  * resize event, so the place is noted after scrolling.
  */
-import { afterLayout } from '#ui/layout/after-layout.ts';
-import { observeSize } from '#ui/layout/observe-size.ts';
-import { untilInput } from '#ui/layout/until-input.ts';
+import { afterLayout } from '#view/ui/layout/after-layout.ts';
+import { observeSize } from '#view/ui/layout/observe-size.ts';
+import { untilInput } from '#view/ui/layout/until-input.ts';
 import { keepFolds } from './keep-folds.ts';
 import { anchorIn, scrollToAnchor, type Anchor } from './scroll-anchor.ts';
 

@@ -1,18 +1,18 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { href } from '#services/device/navigation-service.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import { whenIdle } from '#services/device/when-idle.ts';
-import { Icon } from '#ui/styles/icon.tsx';
-import { LiveRegion } from '#ui/layout/live-region.tsx';
-import { Logo } from '#ui/styles/logo.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import { whenIdle } from '#device/services/device/when-idle.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { LiveRegion } from '#view/ui/layout/live-region.tsx';
+import { Logo } from '#view/ui/styles/logo.tsx';
 import type { Updates } from './app-navigation.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import styles from './layout.module.css';
 import type { Tab } from './routes.ts';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { useServices } from '#services/services.ts';
-import { offlineError } from '#services/updates/offline-error.ts';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { useServices } from '#device/services/services.ts';
+import { offlineError } from '#device/services/updates/offline-error.ts';
 import { rebuildFraction } from './rebuild-fraction.ts';
 import { useAppKeys } from './use-app-keys.ts';
 
@@ -26,9 +26,9 @@ const tabs = [
   { tab: 'sync', name: 'Sync', path: '/you/sync/' },
 ] as const;
 
-const loadEmptiedNotice = () => import('#features/backup/emptied-notice.tsx').then((file) => file.EmptiedNotice);
+const loadEmptiedNotice = () => import('#view/features/backup/emptied-notice.tsx').then((file) => file.EmptiedNotice);
 const loadInterruptedNotice = () =>
-  import('#features/backup/interrupted-notice.tsx').then((file) => file.InterruptedNotice);
+  import('#view/features/backup/interrupted-notice.tsx').then((file) => file.InterruptedNotice);
 const loadOfflineNotice = () => import('./offline-notice.tsx').then((file) => file.OfflineNotice);
 const loadRebuildNotice = () => import('./rebuild-notice.tsx').then((file) => file.RebuildNotice);
 const loadReturnButton = () => import('./return-button.tsx').then((file) => file.ReturnButton);

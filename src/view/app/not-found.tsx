@@ -1,7 +1,7 @@
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { EmptyState } from '#ui/layout/empty-state.tsx';
-import { ScreenHeader } from '#ui/layout/screen-header.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { EmptyState } from '#view/ui/layout/empty-state.tsx';
+import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';
 
 export function NotFound() {
   return (

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import { dismiss, isDismissed } from '#services/device/dismissals.ts';
-import type { OfflineError } from '#services/updates/offline-error.ts';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { dismiss, isDismissed } from '#device/services/device/dismissals.ts';
+import type { OfflineError } from '#device/services/updates/offline-error.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 
 function reasonOf(error: OfflineError): string {
   switch (error.kind) {

@@ -1,13 +1,13 @@
-import type { BackupService } from '#services/backup/backup-service.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { systemClock } from '#services/device/clock.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import { createSnapshotService } from '#services/snapshots/log-snapshots.ts';
-import { openSnapshotCache } from '#services/snapshots/snapshot-cache.ts';
-import type { SnapshotService } from '#services/snapshots/snapshot-service.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import { moveOldTextsToLog } from '#services/study/old-texts.ts';
-import type { ProgressStore } from '#storage/progress-store.ts';
+import type { BackupService } from '#device/services/backup/backup-service.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { systemClock } from '#device/services/device/clock.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import { createSnapshotService } from '#device/services/snapshots/log-snapshots.ts';
+import { openSnapshotCache } from '#device/services/snapshots/snapshot-cache.ts';
+import type { SnapshotService } from '#device/services/snapshots/snapshot-service.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import { moveOldTextsToLog } from '#device/services/study/old-texts.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 
 interface BackupServices {
   readonly backup: BackupService;
@@ -28,7 +28,7 @@ export function openBackup(
     content,
     clock: systemClock,
     restoreInWorker: async (file, onProgress) => {
-      const { restoreInWorker } = await import('#services/backup/worker-restore.ts');
+      const { restoreInWorker } = await import('#device/services/backup/worker-restore.ts');
       const names = { database: storageName('database'), channel: storageName('channel') };
       return restoreInWorker({ file, ...names }, onProgress);
     },

@@ -1,8 +1,8 @@
-import { forgetDays } from '#services/device/remembered-days.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import { browserDependencies } from '#storage/browser-dependencies.ts';
-import { createIndexedDbStore } from '#storage/indexeddb-store.ts';
-import type { ProgressStore, StoreSummary } from '#storage/progress-store.ts';
+import { forgetDays } from '#device/services/device/remembered-days.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import { browserDependencies } from '#device/storage/browser-dependencies.ts';
+import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
+import type { ProgressStore, StoreSummary } from '#device/storage/progress-store.ts';
 import { rebuildFraction } from './rebuild-fraction.ts';
 
 /** The store for this device's log. `onOpened` is called with a summary of the log each time the database is opened. */
@@ -13,18 +13,18 @@ export function openProgress(onOpened: (log: StoreSummary) => void): ProgressSto
     onOpened,
     // If there is no room for a copy of the log, the app starts without one.
     beforeUpgrade: () =>
-      import('#services/snapshots/keep-old-log.ts').then(({ keepOldLog }) => keepOldLog()).catch(console.warn),
+      import('#device/services/snapshots/keep-old-log.ts').then(({ keepOldLog }) => keepOldLog()).catch(console.warn),
     ...(typeof BroadcastChannel !== 'undefined' && { channel: new BroadcastChannel(storageName('channel')) }),
     upgradeInWorker: async (request) => {
-      const { upgradeInWorker } = await import('#services/study/worker-upgrade.ts');
+      const { upgradeInWorker } = await import('#device/services/study/worker-upgrade.ts');
       return upgradeInWorker(request);
     },
     replayInWorker: async (events, onProgress) => {
-      const { replayInWorker } = await import('#services/study/worker-replay.ts');
+      const { replayInWorker } = await import('#device/services/study/worker-replay.ts');
       return replayInWorker(events, onProgress);
     },
     appendInWorker: async (...parameters) => {
-      const { appendInWorker } = await import('#services/study/worker-append.ts');
+      const { appendInWorker } = await import('#device/services/study/worker-append.ts');
       return appendInWorker({ database: storageName('database'), channel: storageName('channel') }, ...parameters);
     },
     onRebuild: (fraction) => {

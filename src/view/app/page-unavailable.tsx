@@ -1,7 +1,7 @@
-import { MissingPart } from '#features/page/missing-part.tsx';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { ScreenHeader } from '#ui/layout/screen-header.tsx';
+import { MissingPart } from '#view/features/page/missing-part.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';
 
 /** Shown instead of a page whose code or text is neither on the device nor available from the network. */
 export function PageUnavailable({ error }: { readonly error: unknown }) {

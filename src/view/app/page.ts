@@ -1,7 +1,7 @@
 /** Opens a page, which means loading the code and the content of its screen. */
 import { h, type ComponentType, type VNode } from 'preact';
-import type { ContentService } from '#services/content/content-service.ts';
-import type { Screen } from '#features/page/screen.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import type { Screen } from '#view/features/page/screen.ts';
 import { canonical } from './canonical-path.ts';
 import { matchRoute, type Tab } from './routes.ts';
 

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 import { failed } from '#base/result.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { createJournal } from '#services/journal/journal.ts';
-import type { Services } from '#services/services.ts';
-import type { ProgressStore } from '#services/study/progress-service.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { createJournal } from '#device/services/journal/journal.ts';
+import type { Services } from '#device/services/services.ts';
+import type { ProgressStore } from '#device/services/study/progress-service.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
 
 const noStorage = (): never => {

@@ -1,10 +1,10 @@
 /** Asks the browser not to delete the storage as soon as the log has anything in it, however that came there. */
 import { effect, signal } from '@preact/signals';
-import { DAY_MS } from '#scheduling/study-day.ts';
-import { keepText, keptText } from '#services/device/kept-text.ts';
-import { isProtectionGranted } from '#features/saving/storage-protection.ts';
-import { whenIdle } from '#services/device/when-idle.ts';
-import type { Services } from '#services/services.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
+import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import { isProtectionGranted } from '#view/features/saving/storage-protection.ts';
+import { whenIdle } from '#device/services/device/when-idle.ts';
+import type { Services } from '#device/services/services.ts';
 
 type Needed = Pick<Services, 'progress' | 'device' | 'clock'>;
 

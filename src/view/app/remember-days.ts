@@ -1,10 +1,10 @@
 /** Decides when the coming days are remembered for the first paint of Today. */
-import { daysAhead } from '#screens/today/days-ahead.tsx';
-import { readFirstPaint } from '#services/device/first-paint.ts';
-import { areDaysKept, forgetDays, keepDays, type RememberedDay } from '#services/device/remembered-days.ts';
-import { whenIdle } from '#services/device/when-idle.ts';
-import type { Services } from '#services/services.ts';
-import { startScript } from '#services/updates/chunk-reload.ts';
+import { daysAhead } from '#view/screens/today/days-ahead.tsx';
+import { readFirstPaint } from '#device/services/device/first-paint.ts';
+import { areDaysKept, forgetDays, keepDays, type RememberedDay } from '#device/services/device/remembered-days.ts';
+import { whenIdle } from '#device/services/device/when-idle.ts';
+import type { Services } from '#device/services/services.ts';
+import { startScript } from '#device/services/updates/chunk-reload.ts';
 import { hasBegun } from './follow-returning.ts';
 
 /** The log has to rest this long, so that a series of changes costs the work only once. */

@@ -1,10 +1,10 @@
 /** Gives the build the path of every page, and each page as HTML without anything personal. */
-import { documentTitle } from '#features/page/screen.ts';
+import { documentTitle } from '#view/features/page/screen.ts';
 import './styles.ts';
 import { renderToStringAsync } from 'preact-render-to-string';
-import { outagePath } from '#progress/course/outages.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import type { Screen } from '#features/page/screen.ts';
+import { outagePath } from '#study/progress/course/outages.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import type { Screen } from '#view/features/page/screen.ts';
 import { App } from './app.tsx';
 import { openPage } from './page.ts';
 import { prerenderServices } from './prerender-services.ts';

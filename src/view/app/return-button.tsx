@@ -1,5 +1,5 @@
-import { useServices } from '#services/services.ts';
-import { Icon } from '#ui/styles/icon.tsx';
+import { useServices } from '#device/services/services.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './return-button.module.css';
 
 interface ReturnButtonProps {

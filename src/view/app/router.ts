@@ -3,7 +3,7 @@
  * has put there and where the learner was on the page. It does not know which pages exist.
  */
 import { signal, type ReadonlySignal } from '@preact/signals';
-import { CAME_FROM, href, type Address, type NavigationService } from '#services/device/navigation-service.ts';
+import { CAME_FROM, href, type Address, type NavigationService } from '#device/services/device/navigation-service.ts';
 import { canonical } from './canonical-path.ts';
 import { viewpointNow, type Viewpoint } from './scroll-and-focus.ts';
 

@@ -1,5 +1,5 @@
 /** Every address of the app, and its screen. To add a screen, add its folder and an entry here. */
-import type { Params, Screen } from '#features/page/screen.ts';
+import type { Params, Screen } from '#view/features/page/screen.ts';
 
 export type Tab = 'today' | 'learn' | 'practise' | 'you' | 'settings' | 'sync';
 
@@ -13,104 +13,110 @@ export interface Route {
 /** The screens of the simulator and of recorded runs. The build of a course that uses neither leaves them out. */
 const labRoutes = (): readonly Route[] => [
   route('/learn/records/:record?/', 'learn', () =>
-    import('#screens/recorded-runs/records-screen.tsx').then((file) => file.recordsScreen),
+    import('#view/screens/recorded-runs/records-screen.tsx').then((file) => file.recordsScreen),
   ),
   route('/puzzles/', 'practise', () =>
-    import('#screens/puzzles/puzzles-screen.tsx').then((file) => file.puzzlesScreen),
+    import('#view/screens/puzzles/puzzles-screen.tsx').then((file) => file.puzzlesScreen),
   ),
   route('/puzzles/:puzzle/', 'practise', () =>
-    import('#screens/puzzles/puzzle-screen.tsx').then((file) => file.puzzleScreen),
+    import('#view/screens/puzzles/puzzle-screen.tsx').then((file) => file.puzzleScreen),
   ),
   route('/reference/:protocol/', 'learn', () =>
-    import('#screens/reference/reference-screen.tsx').then((file) => file.referenceScreen),
+    import('#view/screens/reference/reference-screen.tsx').then((file) => file.referenceScreen),
   ),
-  route('/design/', 'practise', () => import('#screens/questions/models-screen.tsx').then((file) => file.modelsScreen)),
+  route('/design/', 'practise', () =>
+    import('#view/screens/questions/models-screen.tsx').then((file) => file.modelsScreen),
+  ),
   route('/outages/', 'practise', () =>
-    import('#screens/outages/outages-screen.tsx').then((file) => file.outagesScreen),
+    import('#view/screens/outages/outages-screen.tsx').then((file) => file.outagesScreen),
   ),
   route('/outages/:id/', 'practise', () =>
-    import('#screens/outages/outage-screen.tsx').then((file) => file.outageScreen),
+    import('#view/screens/outages/outage-screen.tsx').then((file) => file.outageScreen),
   ),
   // The list, and the outages that link to a design model, were released under these addresses.
   route('/design/incidents/', 'practise', () =>
-    import('#screens/outages/outages-screen.tsx').then((file) => file.incidentsScreen),
+    import('#view/screens/outages/outages-screen.tsx').then((file) => file.incidentsScreen),
   ),
   route('/design/incidents/:id/', 'practise', () =>
-    import('#screens/outages/outage-screen.tsx').then((file) => file.incidentScreen),
+    import('#view/screens/outages/outage-screen.tsx').then((file) => file.incidentScreen),
   ),
   route('/design/:model/', 'practise', () =>
-    import('#screens/design/design-screen.tsx').then((file) => file.designScreen),
+    import('#view/screens/design/design-screen.tsx').then((file) => file.designScreen),
   ),
   route('/design/:model/run/', 'practise', () =>
-    import('#screens/design/design-run-screen.tsx').then((file) => file.designRunScreen),
+    import('#view/screens/design/design-run-screen.tsx').then((file) => file.designRunScreen),
   ),
-  route('/lab/', 'practise', () => import('#screens/lab/lab-screen.tsx').then((file) => file.labScreen)),
+  route('/lab/', 'practise', () => import('#view/screens/lab/lab-screen.tsx').then((file) => file.labScreen)),
 ];
 
 export const routes: readonly Route[] = [
   // Browser tests read the routes in Node, where there is no `env`.
   ...(import.meta.env?.WITHOUT_LAB ? [] : labRoutes()),
-  route('/', 'today', () => import('#screens/today/today-screen.tsx').then((file) => file.todayScreen)),
-  route('/learn/', 'learn', () => import('#screens/learn/learn-screen.tsx').then((file) => file.learnScreen)),
+  route('/', 'today', () => import('#view/screens/today/today-screen.tsx').then((file) => file.todayScreen)),
+  route('/learn/', 'learn', () => import('#view/screens/learn/learn-screen.tsx').then((file) => file.learnScreen)),
   route('/learn/:module/', 'learn', () =>
-    import('#screens/module/module-screen.tsx').then((file) => file.moduleScreen),
+    import('#view/screens/module/module-screen.tsx').then((file) => file.moduleScreen),
   ),
   route('/revise/:module/', 'learn', () =>
-    import('#screens/module/revision-screen.tsx').then((file) => file.revisionScreen),
+    import('#view/screens/module/revision-screen.tsx').then((file) => file.revisionScreen),
   ),
   route('/practise/', 'practise', () =>
-    import('#screens/practise/practise-screen.tsx').then((file) => file.practiseScreen),
+    import('#view/screens/practise/practise-screen.tsx').then((file) => file.practiseScreen),
   ),
   route('/concepts/', 'practise', () =>
-    import('#screens/concepts/concepts-screen.tsx').then((file) => file.conceptsScreen),
+    import('#view/screens/concepts/concepts-screen.tsx').then((file) => file.conceptsScreen),
   ),
   route('/concepts/:concept/', 'practise', () =>
-    import('#screens/concepts/concept-screen.tsx').then((file) => file.conceptScreen),
+    import('#view/screens/concepts/concept-screen.tsx').then((file) => file.conceptScreen),
   ),
   route('/questions/', 'practise', () =>
-    import('#screens/questions/questions-screen.tsx').then((file) => file.questionsScreen),
+    import('#view/screens/questions/questions-screen.tsx').then((file) => file.questionsScreen),
   ),
   route('/questions/review/', 'practise', () =>
-    import('#screens/design-review/design-review-screen.tsx').then((file) => file.designReviewScreen),
+    import('#view/screens/design-review/design-review-screen.tsx').then((file) => file.designReviewScreen),
   ),
-  route('/search/', 'learn', () => import('#screens/search/search-screen.tsx').then((file) => file.searchScreen)),
-  route('/you/', 'you', () => import('#screens/you/you-screen.tsx').then((file) => file.youScreen)),
-  route('/you/notes/', 'you', () => import('#screens/you/notes-screen.tsx').then((file) => file.notesScreen)),
+  route('/search/', 'learn', () => import('#view/screens/search/search-screen.tsx').then((file) => file.searchScreen)),
+  route('/you/', 'you', () => import('#view/screens/you/you-screen.tsx').then((file) => file.youScreen)),
+  route('/you/notes/', 'you', () => import('#view/screens/you/notes-screen.tsx').then((file) => file.notesScreen)),
   route('/you/record/', 'you', () =>
-    import('#screens/you/course-record-screen.tsx').then((file) => file.courseRecordScreen),
+    import('#view/screens/you/course-record-screen.tsx').then((file) => file.courseRecordScreen),
   ),
   route('/you/finished/', 'you', () =>
-    import('#screens/you/course-record-screen.tsx').then((file) => file.courseEndScreen),
+    import('#view/screens/you/course-record-screen.tsx').then((file) => file.courseEndScreen),
   ),
   route('/you/settings/', 'settings', () =>
-    import('#screens/settings/settings-screen.tsx').then((file) => file.settingsScreen),
+    import('#view/screens/settings/settings-screen.tsx').then((file) => file.settingsScreen),
   ),
-  route('/you/sync/', 'sync', () => import('#screens/sync/sync-screen.tsx').then((file) => file.syncScreen)),
+  route('/you/sync/', 'sync', () => import('#view/screens/sync/sync-screen.tsx').then((file) => file.syncScreen)),
   route('/you/sources/', 'settings', () =>
-    import('#screens/settings/sources-screen.tsx').then((file) => file.sourcesScreen),
+    import('#view/screens/settings/sources-screen.tsx').then((file) => file.sourcesScreen),
   ),
   route('/learn/:module/:section/', 'learn', () =>
-    import('#screens/lesson/lesson-screen.tsx').then((file) => file.lessonScreen),
+    import('#view/screens/lesson/lesson-screen.tsx').then((file) => file.lessonScreen),
   ),
   route('/learn/:module/:section/summary/', 'learn', () =>
-    import('#screens/lesson/summary-screen.tsx').then((file) => file.summaryScreen),
+    import('#view/screens/lesson/summary-screen.tsx').then((file) => file.summaryScreen),
   ),
-  route('/check/:module/', 'learn', () => import('#screens/check/check-screen.tsx').then((file) => file.checkScreen)),
+  route('/check/:module/', 'learn', () =>
+    import('#view/screens/check/check-screen.tsx').then((file) => file.checkScreen),
+  ),
   route('/practise/questions/', 'practise', () =>
-    import('#screens/practise/checks-screen.tsx').then((file) => file.checksScreen),
+    import('#view/screens/practise/checks-screen.tsx').then((file) => file.checksScreen),
   ),
   route('/practise/mixed/', 'practise', () =>
-    import('#screens/practise/mixed-screen.tsx').then((file) => file.mixedScreen),
+    import('#view/screens/practise/mixed-screen.tsx').then((file) => file.mixedScreen),
   ),
   route('/practise/drills/:family/', 'practise', () =>
-    import('#screens/practise/drill-screen.tsx').then((file) => file.drillScreen),
+    import('#view/screens/practise/drill-screen.tsx').then((file) => file.drillScreen),
   ),
-  route('/cards/', 'practise', () => import('#screens/cards/cards-screen.tsx').then((file) => file.cardsScreen)),
+  route('/cards/', 'practise', () => import('#view/screens/cards/cards-screen.tsx').then((file) => file.cardsScreen)),
   route('/cards/import/', 'practise', () =>
-    import('#screens/card-import/import-screen.tsx').then((file) => file.importScreen),
+    import('#view/screens/card-import/import-screen.tsx').then((file) => file.importScreen),
   ),
-  route('/cards/cram/', 'practise', () => import('#screens/cards/cram-screen.tsx').then((file) => file.cramScreen)),
-  route('/review/', 'today', () => import('#screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
+  route('/cards/cram/', 'practise', () =>
+    import('#view/screens/cards/cram-screen.tsx').then((file) => file.cramScreen),
+  ),
+  route('/review/', 'today', () => import('#view/screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
 ];
 
 /** Only a screen itself looks into its data, so its route does not say what type they have. */

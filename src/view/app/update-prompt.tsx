@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import { Button } from '#ui/controls/button.tsx';
-import { IconButton } from '#ui/controls/icon-button.tsx';
-import { moveFocus } from '#ui/layout/focus.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 import type { Updates } from './app-navigation.ts';
 import styles from './update-prompt.module.css';
 

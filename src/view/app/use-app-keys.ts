@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'preact/hooks';
-import { ignoreHeldKeys, trackClickedButton } from '#ui/controls/key-owner.ts';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { ignoreHeldKeys, trackClickedButton } from '#view/ui/controls/key-owner.ts';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 
 /** Outside a study screen, Enter only follows links, so that it never saves or imports anything by surprise. */
 const primaryButtons = [

@@ -1,5 +1,5 @@
 /** What every screen needs once the learner begins to act on it, and not before. */
-import { moveFocus } from '#ui/layout/focus.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 import { ignoreDoubleTaps } from './double-taps.ts';
 import { keepFocus } from './keep-focus.ts';
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { parseMarkup } from '#content/text/markup.ts';
-import { Markup } from '#ui/text/markup.tsx';
+import { Markup } from '#view/ui/text/markup.tsx';
 
 interface ProseProps {
   /** Markup as in the content files: `**bold**`, `[words](concept:id)`, … */

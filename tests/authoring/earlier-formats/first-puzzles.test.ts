@@ -4,7 +4,7 @@ import { lintCourse } from '#authoring/lint/lint-course.ts';
 import { warningsOf } from '#authoring/lint/warnings.ts';
 import { puzzleIssues } from '#authoring/prove/puzzle-issues.ts';
 import { oldDigestOf } from '#authoring/release/digests.ts';
-import { MOST_STATES } from '#puzzles/prove.ts';
+import { MOST_STATES } from '#simulation/puzzles/prove.ts';
 import { fixturePuzzle, puzzleWithClaims } from '#tests/support/fixture-puzzle.ts';
 import { courseOf, soundFixture, soundPuzzle, type Fixture } from '../fixture.ts';
 

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { isHarmful, searchFor } from '#authoring/prove/evidence.ts';
 import { figureClaims, fingerprintOf, type FigureClaim } from '#authoring/prove/figure-claims.ts';
 import { readResults } from '#authoring/prove/settle-figures.ts';
-import { DEVICE_LIMIT, shownIn } from '#figures/proof/figure-question.ts';
-import { storedAnswer } from '#figures/proof/stored-answer.ts';
-import { searching, type SearchQuestion } from '#workers/protocol-search.ts';
+import { DEVICE_LIMIT, shownIn } from '#view/figures/proof/figure-question.ts';
+import { storedAnswer } from '#view/figures/proof/stored-answer.ts';
+import { searching, type SearchQuestion } from '#device/workers/protocol-search.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
 const root = join(import.meta.dirname, '../../..');

@@ -8,8 +8,8 @@ import type { PictureOf } from '#content/figures/picture.ts';
 import type { Section } from '#content/lessons/section.ts';
 import { stepNamed } from '#content/lessons/step-answers.ts';
 import { answeredPicture, openingPicture } from '#content/lessons/step-pictures.ts';
-import { labelOf } from '#figures/pictures/table-layout.ts';
-import { figure8, raftSteps, type RaftStep } from '#puzzles/games/raft-steps.ts';
+import { labelOf } from '#view/figures/pictures/table-layout.ts';
+import { figure8, raftSteps, type RaftStep } from '#simulation/puzzles/games/raft-steps.ts';
 
 const path = 'content/distributed-systems/modules/5.2/sections/what-counts-as-committed.json';
 const section = JSON.parse(readFileSync(path, 'utf8')) as Section;

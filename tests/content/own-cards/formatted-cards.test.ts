@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { escapedHtml, sideHtml } from '#card-files/side-html.ts';
+import { escapedHtml, sideHtml } from '#study/card-files/side-html.ts';
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { clozeNumbers } from '#content/own-cards/clozes.ts';
 import { escapeMarkdown, hasMarkdownSigns, markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';

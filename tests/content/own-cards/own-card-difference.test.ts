@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sideHtml } from '#card-files/side-html.ts';
+import { sideHtml } from '#study/card-files/side-html.ts';
 import { differenceOf } from '#content/own-cards/own-card-difference.ts';
 import type { WordRun } from '#content/own-cards/own-card-sides.ts';
 

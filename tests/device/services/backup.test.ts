@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { backupErrorWords } from '#features/backup/backup-words.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import { MOST_EVENTS } from '#progress/log/limits.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import { writeBackup } from '#storage/backup-text.ts';
+import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { MOST_EVENTS } from '#study/progress/log/limits.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import { writeBackup } from '#device/storage/backup-text.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { histories } from '#tests/support/histories.ts';
 import { countingTokens, errorOf, freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';

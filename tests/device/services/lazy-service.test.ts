@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lazyService } from '#services/lazy-service.ts';
+import { lazyService } from '#device/services/lazy-service.ts';
 
 test('a service is loaded at the first call, and gets the arguments of that call', async () => {
   let loads = 0;

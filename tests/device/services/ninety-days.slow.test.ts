@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { defaultSettings } from '#progress/log/settings.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { outlook } from '#planner/outlook.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { outlook } from '#study/planner/outlook.ts';
 import { CARDS, figuresOf, FIRST_DAY, studyWithQuorum } from '#tests/support/ninety-days.ts';
 import { createLearner, learnerNames } from '#tests/support/simulated-learner.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';

@@ -1,8 +1,8 @@
 import { forceCloseDatabase, type IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { databaseVersion } from '#storage/database.ts';
-import type { StoreSummary } from '#storage/progress-store.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { databaseVersion } from '#device/storage/database.ts';
+import type { StoreSummary } from '#device/storage/progress-store.ts';
 import { errorOf, freshBrowser, openStore, testDependencies, valueOf } from '#tests/support/stores.ts';
 
 const time = { at: Date.UTC(2026, 2, 1, 12), offset: 0 };

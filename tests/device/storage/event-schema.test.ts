@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { samples } from '#tests/study/assessment/sample-items.ts';
-import { isKnown } from '#progress/projections/subjects.ts';
-import { validateEvent } from '#storage/event-schema.ts';
+import { isKnown } from '#study/progress/projections/subjects.ts';
+import { validateEvent } from '#device/storage/event-schema.ts';
 import { histories } from '#tests/support/histories.ts';
 import { responseTo } from '#tests/support/responses.ts';
 

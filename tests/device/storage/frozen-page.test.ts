@@ -1,13 +1,13 @@
 import { IDBDatabase, IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
-import { askStorageWorker } from '#services/ask-storage-worker.ts';
-import { notingInterruption } from '#services/backup/interruptions.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import { openImageStore } from '#storage/image-store.ts';
-import { readUnfinishedWork } from '#storage/unfinished-work.ts';
-import { deleteEverything } from '#screens/settings/deletion.ts';
-import { openKnownFiles } from '#sync/known-files.ts';
+import { askStorageWorker } from '#device/services/ask-storage-worker.ts';
+import { notingInterruption } from '#device/services/backup/interruptions.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import { openImageStore } from '#device/storage/image-store.ts';
+import { readUnfinishedWork } from '#device/storage/unfinished-work.ts';
+import { deleteEverything } from '#view/screens/settings/deletion.ts';
+import { openKnownFiles } from '#device/sync/known-files.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
 

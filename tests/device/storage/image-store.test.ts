@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { afterEach, expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
 import { LARGEST_IMAGE_BYTES, MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/own-cards/card-images.ts';
-import { imageOf } from '#storage/image-file.ts';
-import { openImageStore } from '#storage/image-store.ts';
+import { imageOf } from '#device/storage/image-file.ts';
+import { openImageStore } from '#device/storage/image-store.ts';
 import { pngOf, testImage } from '#tests/support/images.ts';
 
 let databases = 0;

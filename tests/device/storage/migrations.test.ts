@@ -2,17 +2,17 @@ import * as fc from 'fast-check';
 import { IDBObjectStore } from 'fake-indexeddb';
 import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
-import { replay } from '#progress/projections/replay.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { eventsAtAnyVersion, readAnyVersion } from '#storage/any-version.ts';
-import { databaseVersion, type DatabaseDependencies } from '#storage/database.ts';
-import type { Connection } from '#storage/schema.ts';
-import { eventsIn } from '#storage/log-batches.ts';
-import { packBatches } from '#storage/packing.ts';
-import { allSubjectKinds } from '#storage/subject-kinds.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { eventsAtAnyVersion, readAnyVersion } from '#device/storage/any-version.ts';
+import { databaseVersion, type DatabaseDependencies } from '#device/storage/database.ts';
+import type { Connection } from '#device/storage/schema.ts';
+import { eventsIn } from '#device/storage/log-batches.ts';
+import { packBatches } from '#device/storage/packing.ts';
+import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
 import { eventAfter, gradeOf, histories } from '#tests/support/histories.ts';
 import { errorOf, freshBrowser, openStore, testDependencies, valueOf } from '#tests/support/stores.ts';
-import { inOrder } from '#progress/log/order.ts';
+import { inOrder } from '#study/progress/log/order.ts';
 import { createShipped, shippedSchemas } from './shipped-schemas.ts';
 
 test.each(shippedSchemas)(

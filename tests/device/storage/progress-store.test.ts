@@ -1,17 +1,17 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { EventBody, LogEvent } from '#progress/log/event.ts';
-import { LARGEST_SEQ } from '#progress/log/limits.ts';
-import { inOrder } from '#progress/log/order.ts';
-import { replay } from '#progress/projections/replay.ts';
-import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
-import { writingKinds } from '#progress/writing/writing.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import { validateEvent } from '#storage/event-schema.ts';
+import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
+import { LARGEST_SEQ } from '#study/progress/log/limits.ts';
+import { inOrder } from '#study/progress/log/order.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
+import { writingKinds } from '#study/progress/writing/writing.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { validateEvent } from '#device/storage/event-schema.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import type { ProgressStore } from '#storage/progress-store.ts';
-import { allSubjectKinds } from '#storage/subject-kinds.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
+import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
 import { arrivals, gradeOf, histories } from '#tests/support/histories.ts';
 import { countingTokens, errorOf, freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
 

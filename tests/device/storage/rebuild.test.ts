@@ -1,10 +1,10 @@
 import { openDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { EventBody, LogEvent } from '#progress/log/event.ts';
-import { replay } from '#progress/projections/replay.ts';
-import type { Rows, Subject } from '#progress/projections/rows.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { storedRow } from '#storage/projecting.ts';
+import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import type { Rows, Subject } from '#study/progress/projections/rows.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { storedRow } from '#device/storage/projecting.ts';
 import { eventAfter, gradeOf } from '#tests/support/histories.ts';
 import { watchRowWrites } from '#tests/support/row-writes.ts';
 import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';

@@ -2,7 +2,7 @@
  * Every schema of the database that was ever released. The tests create a database with each of them and open it with
  * the current code. Add a schema here when it is released, and never change it afterwards.
  */
-import type { LogEvent } from '#progress/log/event.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
 
 export interface ShippedSchema {
   readonly schema: number;

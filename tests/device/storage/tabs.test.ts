@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { replay } from '#progress/projections/replay.ts';
-import { allSubjectKinds } from '#storage/subject-kinds.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
 import { gradeOf } from '#tests/support/histories.ts';
 import { freshBrowser, openStore, tabChannels, valueOf } from '#tests/support/stores.ts';
 

@@ -4,13 +4,13 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
-import { askedOn } from '#scheduling/next-day.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
+import { askedOn } from '#study/scheduling/next-day.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import type { ProgressStore } from '#storage/progress-store.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { countingTokens, freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
 
 const HOUR_MS = 3_600_000;

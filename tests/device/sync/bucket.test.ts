@@ -1,7 +1,7 @@
 /** How a bucket is found and listed, with answers made up here. No request leaves the process. */
 import { expect, test } from 'vitest';
-import type { SyncNetwork } from '#sync/http.ts';
-import { openRemote } from '#sync/open-remote.ts';
+import type { SyncNetwork } from '#device/sync/http.ts';
+import { openRemote } from '#device/sync/open-remote.ts';
 import { errorOf, valueOf } from '#tests/support/stores.ts';
 
 const NOW = '2026-03-02T09:00:00Z';

@@ -1,9 +1,9 @@
 /** The differences of GitHub that its documentation describes, against a fake server on loopback. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { SyncNetwork } from '#sync/http.ts';
-import { openRemote } from '#sync/open-remote.ts';
-import type { RemoteError } from '#sync/remote.ts';
-import { sync } from '#sync/sync.ts';
+import type { SyncNetwork } from '#device/sync/http.ts';
+import { openRemote } from '#device/sync/open-remote.ts';
+import type { RemoteError } from '#device/sync/remote.ts';
+import { sync } from '#device/sync/sync.ts';
 import { testImage } from '#tests/support/images.ts';
 import { errorOf, valueOf } from '#tests/support/stores.ts';
 import { type FakeGitHub, type FakeReply, startFakeGitHub } from '#tests/support/sync/fake-github.ts';

@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
-import { textsWritten } from '#progress/writing/writing-edits.ts';
-import { DAY_MS } from '#scheduling/study-day.ts';
-import { LARGEST_DOWNLOAD_BYTES } from '#sync/limits.ts';
-import type { RemoteError } from '#sync/remote.ts';
-import { syncImages } from '#sync/sync-images.ts';
+import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
+import { LARGEST_DOWNLOAD_BYTES } from '#device/sync/limits.ts';
+import type { RemoteError } from '#device/sync/remote.ts';
+import { syncImages } from '#device/sync/sync-images.ts';
 import { testImage } from '#tests/support/images.ts';
 import { errorOf, valueOf } from '#tests/support/stores.ts';
 import { memoryRemote } from '#tests/support/sync/memory-remote.ts';

@@ -3,11 +3,11 @@
  * where its answers come from, and only those marked "recorded" were seen on a real server by this project.
  */
 import { describe, expect, test } from 'vitest';
-import { problemWords } from '#features/sync/problem-words.ts';
-import { isPassing } from '#services/sync/sync-status.ts';
-import { openRemote } from '#sync/open-remote.ts';
-import type { RemoteAccess } from '#sync/pairing.ts';
-import type { RemoteError } from '#sync/remote.ts';
+import { problemWords } from '#view/features/sync/problem-words.ts';
+import { isPassing } from '#device/services/sync/sync-status.ts';
+import { openRemote } from '#device/sync/open-remote.ts';
+import type { RemoteAccess } from '#device/sync/pairing.ts';
+import type { RemoteError } from '#device/sync/remote.ts';
 import { errorOf } from '#tests/support/stores.ts';
 import { loopbackNetwork } from '#tests/support/sync/storage-server.ts';
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import { needsLearner } from '#services/sync/sync-status.ts';
-import { fileName } from '#sync/file-names.ts';
-import { LARGEST_DOWNLOAD_BYTES, LARGEST_TEXT_BYTES } from '#sync/limits.ts';
-import { importKey, seal } from '#sync/sealing.ts';
-import { sync } from '#sync/sync.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { needsLearner } from '#device/services/sync/sync-status.ts';
+import { fileName } from '#device/sync/file-names.ts';
+import { LARGEST_DOWNLOAD_BYTES, LARGEST_TEXT_BYTES } from '#device/sync/limits.ts';
+import { importKey, seal } from '#device/sync/sealing.ts';
+import { sync } from '#device/sync/sync.ts';
 import { errorOf, valueOf } from '#tests/support/stores.ts';
 import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
 import { earlierGrades, keyOf, MORNING_MS, syncingDevice } from '#tests/support/sync/syncing-device.ts';

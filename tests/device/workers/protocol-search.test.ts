@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSearcher, searching, type SearchQuestion, type SearchReply } from '#workers/protocol-search.ts';
+import { createSearcher, searching, type SearchQuestion, type SearchReply } from '#device/workers/protocol-search.ts';
 
 const soundPayment: SearchQuestion = { protocol: 'request-response', limit: 50_000 };
 

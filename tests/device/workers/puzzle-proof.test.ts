@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { provingRound, type ProofAnswer, type PathQuestion } from '#workers/puzzle-proof.ts';
-import { createSearcher, type SearchReply } from '#workers/protocol-search.ts';
+import { provingRound, type ProofAnswer, type PathQuestion } from '#device/workers/puzzle-proof.ts';
+import { createSearcher, type SearchReply } from '#device/workers/protocol-search.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 async function proofOf({ system, goal }: Pick<ProvenRound, 'system' | 'goal'>, limit = 50_000): Promise<ProofAnswer> {

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { cardsOfNote } from '#card-files/anki/note-cards.ts';
-import { memoryOf } from '#card-files/anki/schedule.ts';
+import { cardsOfNote } from '#study/card-files/anki/note-cards.ts';
+import { memoryOf } from '#study/card-files/anki/schedule.ts';
 import { partsOfText } from '#content/own-cards/own-card.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 import {
   ankiDatabase,
   ankiPackage,

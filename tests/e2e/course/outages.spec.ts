@@ -1,7 +1,7 @@
 /** A reader is on call in a real outage, from its alert to its card. After the course, Today offers one a week. */
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { root } from '#tests/support/built-site.ts';
 import { press } from '#tools/screenshots/scene.ts';

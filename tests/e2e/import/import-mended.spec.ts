@@ -1,6 +1,6 @@
 /** Files that the real build of 37c2a1b7 has misread are imported again by this version, whose readers are mended. */
 import type { Page } from '@playwright/test';
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { ankiPackage, basic, FIRST_DAY } from '#tests/support/anki-packages.ts';
 import { expect, firstMorning, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';

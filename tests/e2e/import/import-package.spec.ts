@@ -1,6 +1,6 @@
 /** Somebody moves in from Anki with a package, beside a phone that still runs the real build of 3c1a735d. */
 import type { Page } from '@playwright/test';
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { ankiPackage, FIRST_DAY } from '#tests/support/anki-packages.ts';
 import { largeSheet } from '#tests/support/card-files.ts';
 import { pngOf } from '#tests/support/images.ts';

@@ -1,6 +1,6 @@
 /** A phone that runs the real build of a release shares its imports with an updated laptop through sync. */
 import type { Locator, Page } from '@playwright/test';
-import { isPresent, textsOf } from '#progress/writing/writing.ts';
+import { isPresent, textsOf } from '#study/progress/writing/writing.ts';
 import {
   CONCEPT_CARDS_RELEASE,
   DAY_LIST_RELEASE,

@@ -1,7 +1,7 @@
 /** The browser is the judge of HTML: a card has the lines, the indents and the list markers that its note has there. */
 import { expect, type Page, test } from '@playwright/test';
-import { sheetOf } from '#card-files/css-rules.ts';
-import { htmlSide, inOneMarkup } from '#card-files/sides.ts';
+import { sheetOf } from '#study/card-files/css-rules.ts';
+import { htmlSide, inOneMarkup } from '#study/card-files/sides.ts';
 import { emptyCardText } from '#content/own-cards/own-card.ts';
 import { openJudge } from '../support/drawn-lines.ts';
 import { NOTE_STYLES, randomNotes } from '../support/random-notes.ts';

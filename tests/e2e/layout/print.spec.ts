@@ -1,6 +1,6 @@
 /** What a printed page contains. The browser builds it while it prints, so only a real browser can show it. */
 import type { Page } from '@playwright/test';
-import { drawCheck } from '#assessment/check-draw.ts';
+import { drawCheck } from '#study/assessment/check-draw.ts';
 import { plainText } from '#content/text/markup.ts';
 import { textsOfStep } from '#content/lessons/step-answers.ts';
 import { restoreBackup } from '#tests/support/browser.ts';

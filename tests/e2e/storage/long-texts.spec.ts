@@ -1,6 +1,6 @@
 /** Somebody pastes a long text into a field. It is either saved whole, or it stays in the field with the reason. */
 import type { Locator, Page } from '@playwright/test';
-import { textOf, type WritingKind } from '#progress/writing/writing.ts';
+import { textOf, type WritingKind } from '#study/progress/writing/writing.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { overflow } from '../support/overflow.ts';
 import { storedRows } from '../support/stored.ts';

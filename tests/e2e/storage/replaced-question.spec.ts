@@ -1,9 +1,9 @@
 /** 37c2a1b7 asked a question about Kubernetes whose key was wrong. What learners stored with it keeps its meaning. */
 import type { Page } from '@playwright/test';
-import { situationsOf } from '#assessment/twins.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import { withSubstitutes } from '#assessment/check-attempt.ts';
-import type { ContentService } from '#services/content/content-service.ts';
+import { situationsOf } from '#study/assessment/twins.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { withSubstitutes } from '#study/assessment/check-attempt.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { createLearner } from '#tests/support/learner.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';

@@ -1,10 +1,10 @@
 /** Takes a check. It knows the right answers, and can also give a wrong one on purpose. */
 import { expect, type Page } from '@playwright/test';
-import { mark } from '#assessment/mark.ts';
-import type { AnswerForms } from '#assessment/response.ts';
+import { mark } from '#study/assessment/mark.ts';
+import type { AnswerForms } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
-import { drillHead, parseDrillId } from '#assessment/drill-head.ts';
-import { drillOf } from '#drills/drill-of.ts';
+import { drillHead, parseDrillId } from '#study/assessment/drill-head.ts';
+import { drillOf } from '#study/drills/drill-of.ts';
 import { responseTo } from '#tests/support/responses.ts';
 import { checkBank } from './course.ts';
 import { expectFocusOn } from './heard.ts';

@@ -1,6 +1,6 @@
 /** Does what learners do in the app, and finds everything by the words on the screen. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
 import { open } from './app-test.ts';
 import { readArticle } from './article.ts';
 import { firstAnswer } from './first-question.ts';

@@ -1,13 +1,13 @@
 /** Plays a puzzle with the keyboard, for the browser tests and the bench. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
-import { reasonFor } from '#puzzles/judge.ts';
+import { reasonFor } from '#simulation/puzzles/judge.ts';
 import { openApp } from '#tests/support/browser.ts';
 import { press } from './keyboard.ts';
 import type { Claim } from '#content/puzzles/puzzle.ts';
-import type { Game } from '#puzzles/game.ts';
-import { sharedText, shareRun } from '#puzzles/share-link.ts';
-import { replayAll } from '#simulator/replay.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { sharedText, shareRun } from '#simulation/puzzles/share-link.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 

@@ -1,7 +1,7 @@
 /** Reads the database directly, without the code of the app. */
 import type { Page } from '@playwright/test';
-import type { LogEvent } from '#progress/log/event.ts';
-import type { Rows, Subject, SubjectKind } from '#progress/projections/rows.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import type { Rows, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
 
 interface StoredRow {
   readonly subject: Subject;

@@ -1,7 +1,7 @@
 /** Does what learners do on the screen for sync. */
 import { expect, type Page } from '@playwright/test';
-import { accessFieldsOf } from '#services/sync/access-fields.ts';
-import type { RemoteAccess } from '#sync/pairing.ts';
+import { accessFieldsOf } from '#device/services/sync/access-fields.ts';
+import type { RemoteAccess } from '#device/sync/pairing.ts';
 import { open } from './app-test.ts';
 import { stored } from './stored.ts';
 

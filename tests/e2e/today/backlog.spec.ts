@@ -1,5 +1,5 @@
 /** More cards are due than fit into the day's minutes. */
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { ankiPackage, FIRST_DAY } from '#tests/support/anki-packages.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
 import { counter, gradeCard, openReview } from '../support/learner.ts';

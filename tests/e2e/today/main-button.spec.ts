@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { cssNames } from '#build/css-names.ts';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
 import { root } from '#tests/support/built-site.ts';
 import { plainText } from '#content/text/markup.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';

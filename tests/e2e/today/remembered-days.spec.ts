@@ -1,6 +1,6 @@
 /** A returning learner finds Today in the first paint, as the last visit has drawn it, and only while that is true. */
 import type { Page } from '@playwright/test';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
+import { codeOf, newKey } from '#device/services/sync/pairing-code.ts';
 import { daysRemembered } from '#tests/support/browser.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { expect, installed, open, started, test } from '../support/app-test.ts';

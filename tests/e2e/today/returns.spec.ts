@@ -1,6 +1,6 @@
 /** What the screens say about the coming reviews is what those reviews bring. */
 import type { Page } from '@playwright/test';
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { now } from '#tools/screenshots/studied-weeks.ts';
 import { expect, firstMorning, morningAfter, open, test } from '../support/app-test.ts';
 import { answerItem, canBeMissed, openItem } from '../support/check-taker.ts';

@@ -1,7 +1,7 @@
 /** Today follows a learner who has finished the course and reviews once a week. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { now } from '#tools/screenshots/studied-weeks.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { openCard } from '../support/learner.ts';

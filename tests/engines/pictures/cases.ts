@@ -4,9 +4,9 @@ import type { LessonStep } from '#content/lessons/lesson.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
 import { openingPicture, statesOfPicture } from '#content/lessons/step-pictures.ts';
 import type { Step, Target } from '#content/lessons/step.ts';
-import { claimBoard } from '#figures/play/claim-board.ts';
-import { loadGame } from '#puzzles/load-game.ts';
-import { mainRounds, standInOf } from '#screens/puzzles/round-to-open.ts';
+import { claimBoard } from '#view/figures/play/claim-board.ts';
+import { loadGame } from '#simulation/puzzles/load-game.ts';
+import { mainRounds, standInOf } from '#view/screens/puzzles/round-to-open.ts';
 import { deeperSections, moduleContent, puzzlesOf } from '../../e2e/support/course.ts';
 import { type NamedPart, namedParts } from './named-parts.ts';
 

@@ -2,8 +2,8 @@
 import { indexOfCell } from '#content/figures/picture-changes.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
 import type { Target } from '#content/lessons/step.ts';
-import { type Drawable, isTable, layOut, partOf, type Table } from '#figures/pictures/lay-out.ts';
-import { type Area, USUAL_PX } from '#figures/pictures/sketch.ts';
+import { type Drawable, isTable, layOut, partOf, type Table } from '#view/figures/pictures/lay-out.ts';
+import { type Area, USUAL_PX } from '#view/figures/pictures/sketch.ts';
 
 /** Rows and columns are counted without their headings. An area is in the units of its canvas. */
 export type NamedPart = { readonly name: string } & (

@@ -1,10 +1,10 @@
 /** What a learner may be doing when the browser is killed, and how to check afterwards that nothing saved was lost. */
 import type { Page } from '@playwright/test';
 import type { Lesson } from '#content/lessons/lesson.ts';
-import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import { eventId } from '#progress/log/order.ts';
-import { isKnown } from '#progress/projections/subjects.ts';
-import { writeBackup } from '#storage/backup-text.ts';
+import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import { eventId } from '#study/progress/log/order.ts';
+import { isKnown } from '#study/progress/projections/subjects.ts';
+import { writeBackup } from '#device/storage/backup-text.ts';
 import { expect, installed, started } from '../../e2e/support/app-test.ts';
 import { startScript, type Build } from '../../e2e/support/builds.ts';
 import { moduleContent } from '../../e2e/support/course.ts';

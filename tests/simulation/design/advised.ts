@@ -1,7 +1,7 @@
-import { alternativesFor } from '#design/alternatives.ts';
-import { answersFor } from '#design/answers.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
-import { completeSettings } from '#design/settings.ts';
+import { alternativesFor } from '#simulation/design/alternatives.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 import { proseOf } from './set-ups.ts';
 
 /** The ids of the changes that a set-up is compared with, in the order of the list. Settings that are not named have their defaults. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { alternativesFor } from '#design/alternatives.ts';
-import { answersFor } from '#design/answers.ts';
-import type { FaultKind } from '#design/faults.ts';
-import type { SettingValues } from '#design/model.ts';
-import { ranked } from '#design/risks.ts';
-import { completeSettings } from '#design/settings.ts';
+import { alternativesFor } from '#simulation/design/alternatives.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { ranked } from '#simulation/design/risks.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 import { listedModel } from './listed-model.ts';
 
 const setUpOf = (settings: SettingValues, ruledOut: FaultKind[] = []) => ({

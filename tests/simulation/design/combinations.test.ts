@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { alternativesFor } from '#design/alternatives.ts';
-import type { ChangeRule } from '#design/changes.ts';
-import { answersFor } from '#design/answers.ts';
-import { combinationsFor } from '#design/combinations.ts';
-import type { SettingCondition } from '#design/condition.ts';
-import type { SettingValues } from '#design/model.ts';
-import { completeSettings } from '#design/settings.ts';
+import { alternativesFor } from '#simulation/design/alternatives.ts';
+import type { ChangeRule } from '#simulation/design/changes.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import { combinationsFor } from '#simulation/design/combinations.ts';
+import type { SettingCondition } from '#simulation/design/condition.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 import { listedModel } from './listed-model.ts';
 
 const rule = (id: string, when: SettingCondition, set: SettingValues, against = ['outage']): ChangeRule => ({

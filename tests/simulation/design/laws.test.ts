@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { completeSettings } from '#design/settings.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 import { checkLaws } from './laws.ts';
 import { models } from './set-ups.ts';
 

@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import { alternativesFor } from '#design/alternatives.ts';
-import { answersFor, faultsNeeded, singleFaults, type DesignAnswer, type Finding } from '#design/answers.ts';
-import { holds } from '#design/condition.ts';
-import type { AnyHarmSearch, DesignModel, SettingValues, SetUp } from '#design/model.ts';
-import { countOf, easiestFinding } from '#design/risks.ts';
-import { setUpFragment, setUpOfFragment } from '#design/set-up-link.ts';
-import { createStateGraph } from '#design/state-graph.ts';
+import { alternativesFor } from '#simulation/design/alternatives.ts';
+import { answersFor, faultsNeeded, singleFaults, type DesignAnswer, type Finding } from '#simulation/design/answers.ts';
+import { holds } from '#simulation/design/condition.ts';
+import type { AnyHarmSearch, DesignModel, SettingValues, SetUp } from '#simulation/design/model.ts';
+import { countOf, easiestFinding } from '#simulation/design/risks.ts';
+import { setUpFragment, setUpOfFragment } from '#simulation/design/set-up-link.ts';
+import { createStateGraph } from '#simulation/design/state-graph.ts';
 import { proseOf } from './set-ups.ts';
 
 /** Checks the laws for one set-up. `turn` chooses the kind of fault that is ruled out for the comparison. */

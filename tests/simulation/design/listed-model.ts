@@ -1,6 +1,6 @@
-import type { FaultKind } from '#design/faults.ts';
-import type { DesignModel, DesignSystem, Harm, Severity } from '#design/model.ts';
-import { fixedSetting } from '#design/settings.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { DesignModel, DesignSystem, Harm, Severity } from '#simulation/design/model.ts';
+import { fixedSetting } from '#simulation/design/settings.ts';
 
 const harms: [Severity, Harm][] = [
   ['passing', 'staleRead'],

@@ -1,9 +1,9 @@
 /** How a team operates is a question of the form, and never a comparison. */
 import { expect, test } from 'vitest';
-import { changedSettings, settingsAfter } from '#design/changes.ts';
-import { redisModel } from '#design/models/redis/model.ts';
-import { completeSettings } from '#design/settings.ts';
-import { unseenLossesOf } from '#design/unseen-losses.ts';
+import { changedSettings, settingsAfter } from '#simulation/design/changes.ts';
+import { redisModel } from '#simulation/design/models/redis/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
 import { models, offeredSettings, proseOf } from './set-ups.ts';
 
 const operating = models.flatMap((model) =>

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { outage } from '#content/outages/outage.ts';
-import { answersFor } from '#design/answers.ts';
-import { designModels } from '#design/catalog.ts';
-import { completeSettings } from '#design/settings.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import { designModels } from '#simulation/design/catalog.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 
 /** The model's question about the harm of each report, the kind of fault that struck, and a step that it describes. */
 const reports = {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { plainText } from '#content/text/markup.ts';
-import { settingsAfter } from '#design/changes.ts';
-import { holds } from '#design/condition.ts';
-import type { SettingValues } from '#design/model.ts';
-import { completeSettings } from '#design/settings.ts';
-import { unseenLossesOf } from '#design/unseen-losses.ts';
+import { settingsAfter } from '#simulation/design/changes.ts';
+import { holds } from '#simulation/design/condition.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
 import { models, offeredSettings, proseOf } from './set-ups.ts';
 
 test.each(models)('every field of $id says how to read its value from a live system', (model) => {

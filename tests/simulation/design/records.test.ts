@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { faultsInReplay, predictionFor } from '#authoring/field/designs/prediction.ts';
-import { completeSettings } from '#design/settings.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 import { records } from '../../support/records.ts';
 import { models } from './set-ups.ts';
 

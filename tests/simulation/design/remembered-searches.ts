@@ -2,9 +2,9 @@
  * The laws ask for the same search many times: advice leads from one set-up to others, and many set-ups differ only in a
  * setting that a question's search does not read. Making each search once lets the whole sweep end in an hour or two.
  */
-import type { createHarmFinder } from '#design/harm-finder.ts';
-import type { SettingValues } from '#design/model.ts';
-import { configOf as kafkaConfigOf, consumersConfigOf } from '#design/models/kafka/settings.ts';
+import type { createHarmFinder } from '#simulation/design/harm-finder.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { configOf as kafkaConfigOf, consumersConfigOf } from '#simulation/design/models/kafka/settings.ts';
 
 type CreateFinder = typeof createHarmFinder;
 

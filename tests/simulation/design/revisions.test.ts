@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { answersFor } from '#design/answers.ts';
-import { modelRevisions } from '#design/revisions.ts';
-import { countOf } from '#design/risks.ts';
-import { setUpOfFragment } from '#design/set-up-link.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import { modelRevisions } from '#simulation/design/revisions.ts';
+import { countOf } from '#simulation/design/risks.ts';
+import { setUpOfFragment } from '#simulation/design/set-up-link.ts';
 import { models } from './set-ups.ts';
 
 const links = readFileSync('tests/released/samples/design-links.txt', 'utf8').split('\n');

@@ -1,13 +1,13 @@
 /** The riskier of two answers in the form never gets the calmer verdict. */
 import { expect, test } from 'vitest';
-import { answerWithin } from '#design/answers.ts';
-import { holds } from '#design/condition.ts';
-import { createHarmFinder } from '#design/harm-finder.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
-import { countOf, easiestFinding } from '#design/risks.ts';
-import { setUpFragment } from '#design/set-up-link.ts';
-import { completeSettings } from '#design/settings.ts';
-import { unseenLossesOf } from '#design/unseen-losses.ts';
+import { answerWithin } from '#simulation/design/answers.ts';
+import { holds } from '#simulation/design/condition.ts';
+import { createHarmFinder } from '#simulation/design/harm-finder.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
+import { countOf, easiestFinding } from '#simulation/design/risks.ts';
+import { setUpFragment } from '#simulation/design/set-up-link.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { models, proseOf, sampledSettings } from './set-ups.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { lockModel } from '#design/models/lock/model.ts';
-import { setUpFragment, setUpOfFragment } from '#design/set-up-link.ts';
+import { lockModel } from '#simulation/design/models/lock/model.ts';
+import { setUpFragment, setUpOfFragment } from '#simulation/design/set-up-link.ts';
 
 const link = 'service=consensus&lease=60&work=1&renewal=never&fencing=checked&without=pause,cut&v=1';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { randomFrom, shuffled } from '#base/random.ts';
 import { designText, type DesignText } from '#content/simulations/design.ts';
-import { designModels } from '#design/catalog.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
+import { designModels } from '#simulation/design/catalog.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 
 export const models = await Promise.all(Object.values(designModels).map((load) => load()));
 

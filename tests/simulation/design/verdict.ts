@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { alternativesFor, type Alternative } from '#design/alternatives.ts';
-import { answersFor, faultsNeeded, type DesignAnswer } from '#design/answers.ts';
-import type { FaultKind } from '#design/faults.ts';
-import type { Scope } from '#design/harm-finder.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
-import { checkedSettings } from '#design/settings.ts';
+import { alternativesFor, type Alternative } from '#simulation/design/alternatives.ts';
+import { answersFor, faultsNeeded, type DesignAnswer } from '#simulation/design/answers.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { Scope } from '#simulation/design/harm-finder.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
+import { checkedSettings } from '#simulation/design/settings.ts';
 import { proseOf } from './set-ups.ts';
 
 interface Asked {

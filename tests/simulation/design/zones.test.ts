@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { zoneOfEachServer, zonesSetting } from '#design/zones.ts';
+import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
 
 const setting = (firstServer?: string) => zonesSetting(({ servers }) => Number(servers), firstServer);
 const placements = (servers: string, firstServer?: string) =>

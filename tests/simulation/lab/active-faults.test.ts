@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { activeFaults } from '#lab/active-faults.ts';
-import { createLabRun } from '#lab/lab-run.ts';
+import { activeFaults } from '#simulation/lab/active-faults.ts';
+import { createLabRun } from '#simulation/lab/lab-run.ts';
 import { setUpOf } from '#tests/view/screens/lab/open-lab.ts';
 
 test('loss and duplication are each listed until they are repaired', async () => {

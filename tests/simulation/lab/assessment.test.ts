@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { assessmentOf, refusalOf } from '#lab/assessment.ts';
-import { createLabRun } from '#lab/lab-run.ts';
-import { healthyNetwork, type LabSettings } from '#lab/settings.ts';
-import { harmfulRun, movesWithin } from '#lab/unlucky-run.ts';
-import { catalog } from '#protocols/catalog.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { brokenInvariant } from '#simulator/checkers/invariants.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { searching } from '#workers/protocol-search.ts';
+import { assessmentOf, refusalOf } from '#simulation/lab/assessment.ts';
+import { createLabRun } from '#simulation/lab/lab-run.ts';
+import { healthyNetwork, type LabSettings } from '#simulation/lab/settings.ts';
+import { harmfulRun, movesWithin } from '#simulation/lab/unlucky-run.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { searching } from '#device/workers/protocol-search.ts';
 import { modelOf, openedElsewhere, positionOf, progressOf, setUpOf } from '../../view/screens/lab/open-lab.ts';
 
 const register = await catalog['quorum-register']!();

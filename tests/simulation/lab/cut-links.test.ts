@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { linkOf, nodesCutOff, reconnecting, splitsAmong, type NodePair } from '#lab/cut-links.ts';
+import { linkOf, nodesCutOff, reconnecting, splitsAmong, type NodePair } from '#simulation/lab/cut-links.ts';
 
 const linksOf = (all: readonly number[]): NodePair[] =>
   all.flatMap((one, index) => all.slice(index + 1).map((other) => linkOf(one, other)));

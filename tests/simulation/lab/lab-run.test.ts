@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { catalog } from '#protocols/catalog.ts';
-import { createLabRun, KEPT } from '#lab/lab-run.ts';
-import { labSetUp } from '#lab/lab-set-up.ts';
-import { labWindow } from '#screens/lab/lab-window.ts';
-import { momentOf } from '#lab/moment.ts';
-import { apply } from '#simulator/apply.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { createLabRun, KEPT } from '#simulation/lab/lab-run.ts';
+import { labSetUp } from '#simulation/lab/lab-set-up.ts';
+import { labWindow } from '#view/screens/lab/lab-window.ts';
+import { momentOf } from '#simulation/lab/moment.ts';
+import { apply } from '#simulation/simulator/apply.ts';
 import { setUpOf } from '#tests/view/screens/lab/open-lab.ts';
 
 const always = () => true;

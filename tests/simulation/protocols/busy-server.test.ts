@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { busyServerEntry } from '#protocols/busy-server/entry.ts';
-import { schedule } from '#simulator/schedule.ts';
+import { busyServerEntry } from '#simulation/protocols/busy-server/entry.ts';
+import { schedule } from '#simulation/simulator/schedule.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, SEEDS } from '../../support/protocol-runs.ts';
 

@@ -1,10 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { clockCondition, clocksEntry, isEffectBeforeCause, isOrderInvented } from '#protocols/clocks/entry.ts';
-import { clocks, type Clocks } from '#protocols/clocks/protocol.ts';
-import { compareTimestamps, mergedTimestamp, nextTimestamp, type ClockKind } from '#protocols/clocks/timestamps.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
+import {
+  clockCondition,
+  clocksEntry,
+  isEffectBeforeCause,
+  isOrderInvented,
+} from '#simulation/protocols/clocks/entry.ts';
+import { clocks, type Clocks } from '#simulation/protocols/clocks/protocol.ts';
+import {
+  compareTimestamps,
+  mergedTimestamp,
+  nextTimestamp,
+  type ClockKind,
+} from '#simulation/protocols/clocks/timestamps.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
 

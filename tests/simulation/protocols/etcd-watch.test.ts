@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { etcdWatchEntry } from '#protocols/etcd-watch/entry.ts';
+import { etcdWatchEntry } from '#simulation/protocols/etcd-watch/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
 

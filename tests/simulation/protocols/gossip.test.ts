@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { gossipEntry, informed } from '#protocols/gossip/entry.ts';
-import { allKnow, gossipRounds, type GossipRounds } from '#protocols/gossip/rounds.ts';
-import { search } from '#simulator/search.ts';
+import { gossipEntry, informed } from '#simulation/protocols/gossip/entry.ts';
+import { allKnow, gossipRounds, type GossipRounds } from '#simulation/protocols/gossip/rounds.ts';
+import { search } from '#simulation/simulator/search.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   brokenStory,

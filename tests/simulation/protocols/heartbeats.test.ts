@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { boundedDelays, heartbeatsEntry, wrongSuspicions } from '#protocols/heartbeats/entry.ts';
-import { heartbeats, type Heartbeats } from '#protocols/heartbeats/protocol.ts';
-import type { Move } from '#simulator/move.ts';
-import { schedule } from '#simulator/schedule.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
+import { boundedDelays, heartbeatsEntry, wrongSuspicions } from '#simulation/protocols/heartbeats/entry.ts';
+import { heartbeats, type Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { schedule } from '#simulation/simulator/schedule.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   brokenStory,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { actingLeaders, leaseElectionEntry } from '#protocols/kubernetes-lease/entry.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
+import { actingLeaders, leaseElectionEntry } from '#simulation/protocols/kubernetes-lease/entry.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
 

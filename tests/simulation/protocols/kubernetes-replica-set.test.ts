@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { replicaSetEntry } from '#protocols/kubernetes-replica-set/entry.ts';
+import { replicaSetEntry } from '#simulation/protocols/kubernetes-replica-set/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   brokenStory,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { isDb0Stuck, runningDb0, statefulSetEntry } from '#protocols/kubernetes-stateful-set/entry.ts';
-import type { StatefulSet } from '#protocols/kubernetes-stateful-set/protocol.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import type { World } from '#simulator/world.ts';
+import { isDb0Stuck, runningDb0, statefulSetEntry } from '#simulation/protocols/kubernetes-stateful-set/entry.ts';
+import type { StatefulSet } from '#simulation/protocols/kubernetes-stateful-set/protocol.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
 

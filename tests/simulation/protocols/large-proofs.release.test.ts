@@ -1,17 +1,17 @@
 /** The searches that go further than a phone can. `every/proofs.slow.test.ts` has the smaller ones, for every protocol. */
 import { describe, expect, test } from 'vitest';
-import { paxosConfig, paxosEntry } from '#protocols/paxos/entry.ts';
-import type { Paxos } from '#protocols/paxos/messages.ts';
-import type { PaxosBrokenRule } from '#protocols/paxos/protocol.ts';
-import { leadersOf, raftConfig, raftEntry } from '#protocols/raft/entry.ts';
-import { raftInvariants } from '#protocols/raft/invariants.ts';
-import type { Raft } from '#protocols/raft/messages.ts';
-import type { RaftOptions } from '#protocols/raft/server.ts';
-import { zooKeeperEntry } from '#protocols/zookeeper/entry.ts';
-import { canonicalJson } from '#simulator/digest.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import type { World } from '#simulator/world.ts';
+import { paxosConfig, paxosEntry } from '#simulation/protocols/paxos/entry.ts';
+import type { Paxos } from '#simulation/protocols/paxos/messages.ts';
+import type { PaxosBrokenRule } from '#simulation/protocols/paxos/protocol.ts';
+import { leadersOf, raftConfig, raftEntry } from '#simulation/protocols/raft/entry.ts';
+import { raftInvariants } from '#simulation/protocols/raft/invariants.ts';
+import type { Raft } from '#simulation/protocols/raft/messages.ts';
+import type { RaftOptions } from '#simulation/protocols/raft/server.ts';
+import { zooKeeperEntry } from '#simulation/protocols/zookeeper/entry.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { searchForViolation } from '#tests/support/protocol-runs.ts';
 
 describe('Paxos', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { isLostEverywhere, lastWriterWinsEntry } from '#protocols/last-writer-wins/entry.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
+import { isLostEverywhere, lastWriterWinsEntry } from '#simulation/protocols/last-writer-wins/entry.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
 

@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import { outboxEntry } from '#protocols/outbox/entry.ts';
+import { outboxEntry } from '#simulation/protocols/outbox/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, story, timedMoves } from '../../support/protocol-runs.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { chosenValues, highestBallot, paxosEntry, paxosConfig } from '#protocols/paxos/entry.ts';
-import { paxos } from '#protocols/paxos/protocol.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
+import { chosenValues, highestBallot, paxosEntry, paxosConfig } from '#simulation/protocols/paxos/entry.ts';
+import { paxos } from '#simulation/protocols/paxos/protocol.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
 import { loneNode } from '../../study/drills/lone-node.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { lostWrites, primaryBackupEntry } from '#protocols/primary-backup/entry.ts';
-import { primaryBackup, type ReplicationMode } from '#protocols/primary-backup/protocol.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import { noFaults, type Budget } from '#simulator/world.ts';
+import { lostWrites, primaryBackupEntry } from '#simulation/protocols/primary-backup/entry.ts';
+import { primaryBackup, type ReplicationMode } from '#simulation/protocols/primary-backup/protocol.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type Budget } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   SEEDS,

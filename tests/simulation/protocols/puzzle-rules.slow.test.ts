@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { catalog } from '#protocols/catalog.ts';
-import { exampleOf, type Variation } from '#protocols/kit/variation.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import type { World } from '#simulator/world.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { exampleOf, type Variation } from '#simulation/protocols/kit/variation.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 /** Looks up what a world shows by the name of the observation. */
 type Sees = (name: string) => number | boolean | string | undefined;

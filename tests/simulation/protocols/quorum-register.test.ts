@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { quorumRegisterEntry } from '#protocols/quorum-register/entry.ts';
-import type { QuorumRegister } from '#protocols/quorum-register/messages.ts';
-import { quorumRegister, type QuorumRegisterOptions } from '#protocols/quorum-register/protocol.ts';
+import { quorumRegisterEntry } from '#simulation/protocols/quorum-register/entry.ts';
+import type { QuorumRegister } from '#simulation/protocols/quorum-register/messages.ts';
+import { quorumRegister, type QuorumRegisterOptions } from '#simulation/protocols/quorum-register/protocol.ts';
 import {
   linearizabilityViolation,
   readsGoneBack,
   staleReads,
   type RegisterRequest,
-} from '#protocols/kit/families/register-history.ts';
-import { initialWorld } from '#simulator/apply.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
+} from '#simulation/protocols/kit/families/register-history.ts';
+import { initialWorld } from '#simulation/simulator/apply.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   brokenStory,

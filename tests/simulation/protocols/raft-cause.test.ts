@@ -1,11 +1,11 @@
 /** The lab may only say what is true of the servers at this moment. */
 import { expect, test } from 'vitest';
-import { causeInRaft } from '#protocols/raft/cause.ts';
-import { raftEntry, raftConfig } from '#protocols/raft/entry.ts';
-import type { Raft } from '#protocols/raft/messages.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import type { Move } from '#simulator/move.ts';
-import type { World } from '#simulator/world.ts';
+import { causeInRaft } from '#simulation/protocols/raft/cause.ts';
+import { raftEntry, raftConfig } from '#simulation/protocols/raft/entry.ts';
+import type { Raft } from '#simulation/protocols/raft/messages.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { movesSaid } from '../../support/protocol-runs.ts';
 
 const config = raftConfig({ servers: 5 }, { fires: 9, crashes: 9, cuts: 99 }, ['x']);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedMessage, RecordedRun } from '#content/figures/record.ts';
-import type { LogEntry, Raft, RaftMessage } from '#protocols/raft/messages.ts';
-import { raft } from '#protocols/raft/protocol.ts';
+import type { LogEntry, Raft, RaftMessage } from '#simulation/protocols/raft/messages.ts';
+import { raft } from '#simulation/protocols/raft/protocol.ts';
 import { records } from '../../support/records.ts';
 
 const protocol = raft({ servers: 3 });

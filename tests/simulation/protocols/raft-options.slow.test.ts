@@ -1,12 +1,12 @@
 /** Pre-Vote and CheckQuorum cure what they are meant to cure. `large-proofs.release.test.ts` shows that they keep Raft safe. */
 import { expect, test } from 'vitest';
-import { leadersOf, raftConfig } from '#protocols/raft/entry.ts';
-import { raftInvariants } from '#protocols/raft/invariants.ts';
-import type { Raft } from '#protocols/raft/messages.ts';
-import type { RaftOptions } from '#protocols/raft/server.ts';
-import { anyFault } from '#simulator/scripted-faults.ts';
-import { startRun } from '#simulator/schedule.ts';
-import type { World } from '#simulator/world.ts';
+import { leadersOf, raftConfig } from '#simulation/protocols/raft/entry.ts';
+import { raftInvariants } from '#simulation/protocols/raft/invariants.ts';
+import type { Raft } from '#simulation/protocols/raft/messages.ts';
+import type { RaftOptions } from '#simulation/protocols/raft/server.ts';
+import { anyFault } from '#simulation/simulator/scripted-faults.ts';
+import { startRun } from '#simulation/simulator/schedule.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { violationIn } from '../../support/protocol-runs.ts';
 
 type Options = Pick<RaftOptions, 'preVote' | 'checkQuorum'>;

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { hasSettled, leadersOf, raftEntry, raftConfig } from '#protocols/raft/entry.ts';
-import { movesOfFigure8 } from '#protocols/raft/figure-8.ts';
-import { raftInvariants } from '#protocols/raft/invariants.ts';
-import type { Raft } from '#protocols/raft/messages.ts';
-import { raft } from '#protocols/raft/protocol.ts';
-import { initialWorld, apply } from '#simulator/apply.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import type { World } from '#simulator/world.ts';
+import { hasSettled, leadersOf, raftEntry, raftConfig } from '#simulation/protocols/raft/entry.ts';
+import { movesOfFigure8 } from '#simulation/protocols/raft/figure-8.ts';
+import { raftInvariants } from '#simulation/protocols/raft/invariants.ts';
+import type { Raft } from '#simulation/protocols/raft/messages.ts';
+import { raft } from '#simulation/protocols/raft/protocol.ts';
+import { initialWorld, apply } from '#simulation/simulator/apply.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { loneNode } from '../../study/drills/lone-node.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {

@@ -4,11 +4,11 @@ import {
   hasGivenUp,
   requestResponseEntry,
   totalChargedByServer,
-} from '#protocols/request-response/entry.ts';
-import { requestResponse, type RequestResponse } from '#protocols/request-response/protocol.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulator/world.ts';
+} from '#simulation/protocols/request-response/entry.ts';
+import { requestResponse, type RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
 

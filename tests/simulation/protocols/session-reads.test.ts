@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sessionReadsEntry } from '#protocols/session-reads/entry.ts';
+import { sessionReadsEntry } from '#simulation/protocols/session-reads/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   brokenStory,

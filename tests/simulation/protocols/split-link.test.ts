@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { linearizabilityViolation } from '#protocols/kit/families/register-history.ts';
-import { isAvailable, onlyWhileSplit, splitLinkEntry } from '#protocols/split-link/entry.ts';
-import { splitLink, type SplitLink } from '#protocols/split-link/protocol.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
+import { linearizabilityViolation } from '#simulation/protocols/kit/families/register-history.ts';
+import { isAvailable, onlyWhileSplit, splitLinkEntry } from '#simulation/protocols/split-link/entry.ts';
+import { splitLink, type SplitLink } from '#simulation/protocols/split-link/protocol.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   SEEDS,

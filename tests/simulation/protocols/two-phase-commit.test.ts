@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { blockedParticipants, twoPhaseCommitEntry, twoPhaseCommitConfig } from '#protocols/two-phase-commit/entry.ts';
-import { coordinator } from '#protocols/two-phase-commit/protocol.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
+import {
+  blockedParticipants,
+  twoPhaseCommitEntry,
+  twoPhaseCommitConfig,
+} from '#simulation/protocols/two-phase-commit/entry.ts';
+import { coordinator } from '#simulation/protocols/two-phase-commit/protocol.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   brokenStory,

@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import { twoVersionsEntry } from '#protocols/two-versions/entry.ts';
+import { twoVersionsEntry } from '#simulation/protocols/two-versions/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, story, timedMoves } from '../../support/protocol-runs.ts';
 

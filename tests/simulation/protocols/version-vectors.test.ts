@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { siblingsAt, versionVectorsEntry } from '#protocols/version-vectors/entry.ts';
-import { versionVectors, type VersionVectors } from '#protocols/version-vectors/protocol.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
-import { noFaults, type NodeState, type RunConfig, type World } from '#simulator/world.ts';
+import { siblingsAt, versionVectorsEntry } from '#simulation/protocols/version-vectors/entry.ts';
+import { versionVectors, type VersionVectors } from '#simulation/protocols/version-vectors/protocol.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type NodeState, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { clientsWithLock, zooKeeperEntry } from '#protocols/zookeeper/entry.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
+import { clientsWithLock, zooKeeperEntry } from '#simulation/protocols/zookeeper/entry.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { brokenStory, expectGolden, story, timedMoves } from '../../support/protocol-runs.ts';
 

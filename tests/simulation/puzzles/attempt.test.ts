@@ -1,8 +1,15 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { applyAction, beginAttempt, helpIn, isAtStart, sharedAttempt, type Action } from '#puzzles/attempt.ts';
-import type { RoundInPlay } from '#puzzles/round-in-play.ts';
-import { startOf } from '#puzzles/start.ts';
+import {
+  applyAction,
+  beginAttempt,
+  helpIn,
+  isAtStart,
+  sharedAttempt,
+  type Action,
+} from '#simulation/puzzles/attempt.ts';
+import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 

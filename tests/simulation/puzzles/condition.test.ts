@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
-import { conditionErrors, liveErrors, liveText, testOf, type ConditionScope } from '#puzzles/condition.ts';
+import { conditionErrors, liveErrors, liveText, testOf, type ConditionScope } from '#simulation/puzzles/condition.ts';
 
 interface Tide {
   readonly height: number;

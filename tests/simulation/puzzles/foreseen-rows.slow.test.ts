@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
-import { headingOf } from '#figures/stage/fact-rows.ts';
-import { sceneryOfGame } from '#figures/stage/scenery.ts';
-import { tagsOf } from '#figures/board/tags.ts';
-import { nearMissOf, startOf } from '#puzzles/start.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import { headingOf } from '#view/figures/stage/fact-rows.ts';
+import { sceneryOfGame } from '#view/figures/stage/scenery.ts';
+import { tagsOf } from '#view/figures/board/tags.ts';
+import { nearMissOf, startOf } from '#simulation/puzzles/start.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { gameOf, puzzles, rounds } from './written-truths.ts';
-import { hasTimeline } from '#figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/story.ts';
 
 const [GAMES, MOVES_A_GAME] = [20, 16];
 

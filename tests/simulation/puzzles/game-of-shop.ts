@@ -1,9 +1,9 @@
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { requestResponseEntry } from '#protocols/request-response/entry.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Game } from '#puzzles/game.ts';
-import { gameOf } from '#puzzles/load-game.ts';
-import { play, startReplay, type Replay } from '#simulator/replay.ts';
+import { requestResponseEntry } from '#simulation/protocols/request-response/entry.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { gameOf } from '#simulation/puzzles/load-game.ts';
+import { play, startReplay, type Replay } from '#simulation/simulator/replay.ts';
 
 /** A customer and a shop, with one payment and one message that may get lost. */
 export const shop: PuzzleSystem = {

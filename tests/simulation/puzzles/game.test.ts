@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { gameFor, catalogEntries } from '#authoring/loaded-protocols.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { games } from '#puzzles/games/games.ts';
-import { loadGame } from '#puzzles/load-game.ts';
-import { canonicalJson } from '#simulator/digest.ts';
+import { games } from '#simulation/puzzles/games/games.ts';
+import { loadGame } from '#simulation/puzzles/load-game.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { gameOfShop, playSaid, walk } from './game-of-shop.ts';
 
 const errorOf = (system: Partial<PuzzleSystem>) => {

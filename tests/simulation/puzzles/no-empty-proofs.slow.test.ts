@@ -5,12 +5,12 @@
 import { describe, expect, test } from 'vitest';
 import { catalogEntries } from '#authoring/loaded-protocols.ts';
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Game } from '#puzzles/game.ts';
-import { testOf } from '#puzzles/condition.ts';
-import { gameOf as gameOfEntry } from '#puzzles/load-game.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { search } from '#simulator/search.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { testOf } from '#simulation/puzzles/condition.ts';
+import { gameOf as gameOfEntry } from '#simulation/puzzles/load-game.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { search } from '#simulation/simulator/search.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { gameOf, isSearchedQuickly, rounds } from './written-truths.ts';
 

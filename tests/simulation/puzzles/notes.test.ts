@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { puzzle, type Round } from '#content/puzzles/puzzle.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import type { BoardState } from '#simulator/board.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 
 const folder = new URL('../../../content/distributed-systems/puzzles/', import.meta.url);

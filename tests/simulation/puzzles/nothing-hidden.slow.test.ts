@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { boardMoves } from '#puzzles/board-moves.ts';
-import { distinctLabel } from '#figures/board/chips.ts';
-import { tagsOf } from '#figures/board/tags.ts';
+import { boardMoves } from '#simulation/puzzles/board-moves.ts';
+import { distinctLabel } from '#view/figures/board/chips.ts';
+import { tagsOf } from '#view/figures/board/tags.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { liveText, testOf } from '#puzzles/condition.ts';
-import type { Game } from '#puzzles/game.ts';
+import { liveText, testOf } from '#simulation/puzzles/condition.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { gameOf, puzzles, rounds } from './written-truths.ts';
-import { budgetIn, faultsOf, timersLeft } from '#figures/timeline/budgets.ts';
-import { FAULTS } from '#figures/timeline/faults.ts';
+import { budgetIn, faultsOf, timersLeft } from '#view/figures/timeline/budgets.ts';
+import { FAULTS } from '#view/figures/timeline/faults.ts';
 
 /** So many positions of each round are compared, in the order of their distance from its first one. */
 const POSITIONS = 400;

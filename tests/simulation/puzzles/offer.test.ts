@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { offerAt } from '#puzzles/guide/offer.ts';
-import { lastState } from '#simulator/replay.ts';
+import { offerAt } from '#simulation/puzzles/guide/offer.ts';
+import { lastState } from '#simulation/simulator/replay.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { gameOfShop, playSaid } from './game-of-shop.ts';
 

@@ -1,9 +1,9 @@
 /** A round's opening mustn't show progress that the player hasn't made, or give away whether the round can be solved. */
 import { expect, test } from 'vitest';
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { goalParts } from '#puzzles/judge.ts';
-import { startOf } from '#puzzles/start.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { goalParts } from '#simulation/puzzles/judge.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 import { isPinned } from '#tests/support/pinned-course.ts';
 import { gameOf, puzzles as allPuzzles } from './written-truths.ts';
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
-import type { Game } from '#puzzles/game.ts';
-import { testOf } from '#puzzles/condition.ts';
-import { MOST_STATES } from '#puzzles/prove.ts';
-import { pathToGoalInSlices, type PathToGoal } from '#puzzles/path-to-goal.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { testOf } from '#simulation/puzzles/condition.ts';
+import { MOST_STATES } from '#simulation/puzzles/prove.ts';
+import { pathToGoalInSlices, type PathToGoal } from '#simulation/puzzles/path-to-goal.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { walk } from './game-of-shop.ts';
 import { gameOf, rounds } from './written-truths.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { beginPlay, follow, goBack, makeMove, sharedMoves, pathsBack, type Play } from '#puzzles/play.ts';
-import type { System } from '#simulator/system.ts';
+import { beginPlay, follow, goBack, makeMove, sharedMoves, pathsBack, type Play } from '#simulation/puzzles/play.ts';
+import type { System } from '#simulation/simulator/system.ts';
 
 /** A system with the same three moves in every state. A state is the text of all moves that led to it. */
 const system = {

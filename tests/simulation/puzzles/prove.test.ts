@@ -4,7 +4,7 @@ import { roundIssues } from '#authoring/prove/puzzle-issues.ts';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { Round, Trap } from '#content/puzzles/puzzle.ts';
-import { MOST_STATES, moveSentences, reaches } from '#puzzles/prove.ts';
+import { MOST_STATES, moveSentences, reaches } from '#simulation/puzzles/prove.ts';
 import { gameOfShop, shop } from './game-of-shop.ts';
 
 const charged: Condition = { atLeast: 1, of: 'charges' };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { testOf } from '#puzzles/condition.ts';
-import { restOf } from '#puzzles/rest.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import { testOf } from '#simulation/puzzles/condition.ts';
+import { restOf } from '#simulation/puzzles/rest.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { gameOf, rounds } from './written-truths.ts';
 
 const offers = rounds.flatMap(([puzzle, id, round]) => {

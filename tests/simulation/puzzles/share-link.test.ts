@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { openShared, readShared, sharedText, shareRun } from '#puzzles/share-link.ts';
+import { openShared, readShared, sharedText, shareRun } from '#simulation/puzzles/share-link.ts';
 import { gameOfShop, playSaid, walk } from './game-of-shop.ts';
 
 const where = { puzzle: 'charged-or-not', round: 'one-silence' };

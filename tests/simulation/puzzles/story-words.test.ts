@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reworded } from '#puzzles/story-words.ts';
+import { reworded } from '#simulation/puzzles/story-words.ts';
 
 test.each([
   ['the backups of a backup', { backup: 'follower' }, 'the backups of a follower'],

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { proveChoice } from '#authoring/prove/prove-repair.ts';
 import { proveRound } from '#authoring/prove/prove-round.ts';
 import { repairedSystem, repairsOf } from '#content/puzzles/repair.ts';
-import { MOST_STATES, reaches } from '#puzzles/prove.ts';
-import { pathToGoalInSlices } from '#puzzles/path-to-goal.ts';
-import { startOf } from '#puzzles/start.ts';
+import { MOST_STATES, reaches } from '#simulation/puzzles/prove.ts';
+import { pathToGoalInSlices } from '#simulation/puzzles/path-to-goal.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { gameOf, concepts, isSearchedQuickly, puzzles, rounds } from './written-truths.ts';
 

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { withSharedGuide } from '#authoring/shared-guide.ts';
 import type { ProvenRound } from '#content/compiled.ts';
-import { beginAttempt, lossIn } from '#puzzles/attempt.ts';
-import { testOf } from '#puzzles/condition.ts';
-import { goalParts } from '#puzzles/judge.ts';
-import { startOf } from '#puzzles/start.ts';
-import { lastState } from '#simulator/replay.ts';
+import { beginAttempt, lossIn } from '#simulation/puzzles/attempt.ts';
+import { testOf } from '#simulation/puzzles/condition.ts';
+import { goalParts } from '#simulation/puzzles/judge.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
+import { lastState } from '#simulation/simulator/replay.ts';
 import { playSaid } from './game-of-shop.ts';
 import { gameOf, puzzles } from './written-truths.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parsedCourse } from '#build/compiled-content.ts';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
-import type { Game } from '#puzzles/game.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const course = parsedCourse(root);

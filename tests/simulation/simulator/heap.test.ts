@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Heap } from '#simulator/heap.ts';
+import { Heap } from '#simulation/simulator/heap.ts';
 
 test('values come out in order, whatever order they went in', () => {
   fc.assert(

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { canonicalJson } from '#simulator/digest.ts';
-import type { Move } from '#simulator/move.ts';
-import { moves } from '#simulator/moves.ts';
-import type { ScheduleOptions } from '#simulator/schedule-options.ts';
-import { schedule, startRun, type Happening, type TimedRun } from '#simulator/schedule.ts';
-import { initialWorld } from '#simulator/apply.ts';
-import { noFaults } from '#simulator/world.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
+import { schedule, startRun, type Happening, type TimedRun } from '#simulation/simulator/schedule.ts';
+import { initialWorld } from '#simulation/simulator/apply.ts';
+import { noFaults } from '#simulation/simulator/world.ts';
 import { toyConfig, type Toy } from './toy-protocol.ts';
 
 const config = toyConfig(2, {

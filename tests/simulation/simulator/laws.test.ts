@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { canonicalJson } from '#simulator/digest.ts';
-import { createKeys } from '#simulator/keys.ts';
-import { moves } from '#simulator/moves.ts';
-import { backTo, indexesOf, play, replayAll, startReplay, lastState } from '#simulator/replay.ts';
-import type { Move } from '#simulator/move.ts';
-import { schedule, type Happening } from '#simulator/schedule.ts';
-import { systemOf } from '#simulator/system.ts';
-import { noFaults, type Budget, type World } from '#simulator/world.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
+import { createKeys } from '#simulation/simulator/keys.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import { backTo, indexesOf, play, replayAll, startReplay, lastState } from '#simulation/simulator/replay.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { schedule, type Happening } from '#simulation/simulator/schedule.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type Budget, type World } from '#simulation/simulator/world.ts';
 import { type Toy, toyConfig } from './toy-protocol.ts';
 
 const faults = { ...noFaults, crashes: 1, drops: 1, duplicates: 1, pauses: 1, cuts: 1, ticks: 1, fires: 3 };

@@ -1,11 +1,11 @@
 /** When each move is possible, and exactly what it changes. Whole worlds are compared, so nothing else may change. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { apply, initialWorld, transition } from '#simulator/apply.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { Move } from '#simulator/move.ts';
-import { moves } from '#simulator/moves.ts';
-import type { Budget, NodeState, World } from '#simulator/world.ts';
+import { apply, initialWorld, transition } from '#simulation/simulator/apply.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import type { Budget, NodeState, World } from '#simulation/simulator/world.ts';
 import { probeConfig, twoOfEach, type Order, type Probe } from './probe-protocol.ts';
 
 type ProbeMove = Move<Probe>;

@@ -1,5 +1,5 @@
-import type { Effect, NodeEvent, Protocol } from '#simulator/protocol.ts';
-import type { Budget, RunConfig } from '#simulator/world.ts';
+import type { Effect, NodeEvent, Protocol } from '#simulation/simulator/protocol.ts';
+import type { Budget, RunConfig } from '#simulation/simulator/world.ts';
 import { toy } from './toy-protocol.ts';
 
 export type Order = Effect<string, string, string>;

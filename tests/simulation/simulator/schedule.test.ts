@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { send } from '#simulator/effects.ts';
-import { startRun } from '#simulator/schedule.ts';
-import type { ScheduleOptions } from '#simulator/schedule-options.ts';
+import { send } from '#simulation/simulator/effects.ts';
+import { startRun } from '#simulation/simulator/schedule.ts';
+import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
 import { probeConfig, type Probe } from './probe-protocol.ts';
 
 const taking = (time: number) => ({ latency: [time, time], loss: 0, duplication: 0 }) as const;

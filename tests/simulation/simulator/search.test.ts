@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { twoPhase, type TwoPhaseStep } from '#tests/support/two-phase-spec.ts';
-import { canonicalJson } from '#simulator/digest.ts';
-import { replayAll, indexesOf } from '#simulator/replay.ts';
-import { search, searchInSlices } from '#simulator/search.ts';
-import { withSymmetry } from '#simulator/symmetry.ts';
-import { type System, systemOf } from '#simulator/system.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
+import { replayAll, indexesOf } from '#simulation/simulator/replay.ts';
+import { search, searchInSlices } from '#simulation/simulator/search.ts';
+import { withSymmetry } from '#simulation/simulator/symmetry.ts';
+import { type System, systemOf } from '#simulation/simulator/system.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { type Toy, toyConfig } from './toy-protocol.ts';
 

@@ -1,6 +1,6 @@
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { Protocol } from '#simulator/protocol.ts';
-import { noFaults, type RunConfig } from '#simulator/world.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { Protocol } from '#simulation/simulator/protocol.ts';
+import { noFaults, type RunConfig } from '#simulation/simulator/world.ts';
 
 /** A counter on node 0 that the other nodes add to. It is small, but uses every effect and both kinds of state. */
 export type ToyMessage =

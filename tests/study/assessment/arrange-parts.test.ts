@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { arrangeParts } from '#assessment/arrange-parts.ts';
-import type { ShownPart } from '#assessment/item-rules.ts';
+import { arrangeParts } from '#study/assessment/arrange-parts.ts';
+import type { ShownPart } from '#study/assessment/item-rules.ts';
 import { kinds, samples } from './sample-items.ts';
 
 const idsOf = (parts: readonly ShownPart[]): string[] => parts.map(({ id }) => id);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Calibration, calibration } from '#assessment/calibration.ts';
-import type { Confidence } from '#assessment/response.ts';
+import { type Calibration, calibration } from '#study/assessment/calibration.ts';
+import type { Confidence } from '#study/assessment/response.ts';
 
 function check(confidence: Confidence, right: number, of: number): Calibration {
   const none = { right: 0, of: 0 };

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { CheckBank } from '#content/compiled.ts';
-import { nextItem, openAttempt, startAttempt, type CheckAnswer } from '#assessment/check-attempt.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
-import { readingListAfter } from '#assessment/reading-list.ts';
+import { nextItem, openAttempt, startAttempt, type CheckAnswer } from '#study/assessment/check-attempt.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
+import { readingListAfter } from '#study/assessment/reading-list.ts';
 import { emptyBank, itemOf } from './sample-items.ts';
 
 const items = ['lease-ends', 'clock-jumps', 'token-is-old', 'vote-is-split'].map((id, index) => ({

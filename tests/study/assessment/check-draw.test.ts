@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { asksTheSame, drawCheck, variantOf } from '#assessment/check-draw.ts';
+import { asksTheSame, drawCheck, variantOf } from '#study/assessment/check-draw.ts';
 import type { Item } from '#content/questions/item.ts';
 import { itemOf } from './sample-items.ts';
 

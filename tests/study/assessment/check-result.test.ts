@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkOutcome, checkResult } from '#assessment/check-result.ts';
+import { checkOutcome, checkResult } from '#study/assessment/check-result.ts';
 
 test.each([
   [8, 10, true],

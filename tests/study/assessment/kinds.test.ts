@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mark } from '#assessment/mark.ts';
+import { mark } from '#study/assessment/mark.ts';
 import { item as itemSchema } from '#content/questions/item.ts';
 import { responseTo } from '#tests/support/responses.ts';
 import { samples } from './sample-items.ts';

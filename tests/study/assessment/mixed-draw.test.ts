@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { drawMixed, sectionOfItem } from '#assessment/mixed-draw.ts';
+import { drawMixed, sectionOfItem } from '#study/assessment/mixed-draw.ts';
 import type { Item, ItemHead } from '#content/questions/item.ts';
 import { itemOf } from './sample-items.ts';
 

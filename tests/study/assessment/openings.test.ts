@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { drawMixed } from '#assessment/mixed-draw.ts';
-import { openingOf, withOpeningsApart } from '#assessment/openings.ts';
+import { drawMixed } from '#study/assessment/mixed-draw.ts';
+import { openingOf, withOpeningsApart } from '#study/assessment/openings.ts';
 import { itemOf } from './sample-items.ts';
 
 const prompts = fc

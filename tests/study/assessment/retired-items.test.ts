@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { CheckBank } from '#content/compiled.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
 import {
   nextItem,
   resultOf,
@@ -9,9 +9,9 @@ import {
   variantAfter,
   withAnswer,
   withSubstitutes,
-} from '#assessment/check-attempt.ts';
+} from '#study/assessment/check-attempt.ts';
 import { soundFamily } from '#tests/authoring/fixture.ts';
-import { readingListAfter } from '#assessment/reading-list.ts';
+import { readingListAfter } from '#study/assessment/reading-list.ts';
 import { emptyBank, itemOf } from './sample-items.ts';
 
 const objectives = ['a', 'b', 'c', 'd'].map((id) => ({ id, text: id }));

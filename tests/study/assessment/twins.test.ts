@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { drawMixed } from '#assessment/mixed-draw.ts';
-import { oneOfEachTwin, situationsOf } from '#assessment/twins.ts';
+import { drawMixed } from '#study/assessment/mixed-draw.ts';
+import { oneOfEachTwin, situationsOf } from '#study/assessment/twins.ts';
 import { randomFrom } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import { startAttempt, variantAfter, withSubstitutes } from '#assessment/check-attempt.ts';
+import { startAttempt, variantAfter, withSubstitutes } from '#study/assessment/check-attempt.ts';
 import { emptyBank, itemOf } from './sample-items.ts';
 
 const objectives = ['a', 'b', 'c', 'd'].map((id) => ({ id, text: id }));

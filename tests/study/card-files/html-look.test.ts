@@ -1,8 +1,8 @@
 /** What a field shows in Anki, sign by sign, against what our own parser makes of the Markdown that it has become. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { escapedHtml } from '#card-files/side-html.ts';
-import { htmlSide, inOneMarkup } from '#card-files/sides.ts';
+import { escapedHtml } from '#study/card-files/side-html.ts';
+import { htmlSide, inOneMarkup } from '#study/card-files/sides.ts';
 import { type CardNode, markdownNodes } from '#content/own-cards/markdown-nodes.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { sidesOf } from '#content/own-cards/own-card-sides.ts';

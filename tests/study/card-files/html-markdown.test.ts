@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withFormulaTags } from '#card-files/formula-tags.ts';
-import { htmlSide } from '#card-files/sides.ts';
+import { withFormulaTags } from '#study/card-files/formula-tags.ts';
+import { htmlSide } from '#study/card-files/sides.ts';
 import { clozeNumbers } from '#content/own-cards/clozes.ts';
 
 const ID = 'a'.repeat(32);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MOST_CARDS } from '#card-files/limits.ts';
+import { MOST_CARDS } from '#study/card-files/limits.ts';
 import { summaryOf } from '#tests/support/card-files.ts';
 
 test.each([

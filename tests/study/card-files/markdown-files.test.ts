@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isMarkdown } from '#card-files/markdown/is-markdown.ts';
-import { readMarkdown } from '#card-files/markdown/markdown-cards.ts';
-import { markdownStyles } from '#card-files/markdown/styles.ts';
+import { isMarkdown } from '#study/card-files/markdown/is-markdown.ts';
+import { readMarkdown } from '#study/card-files/markdown/markdown-cards.ts';
+import { markdownStyles } from '#study/card-files/markdown/styles.ts';
 import { markdownIn } from '#tests/support/card-files.ts';
 
 const ID = 'a'.repeat(32);

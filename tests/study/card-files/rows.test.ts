@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { rowsIn } from '#card-files/rows.ts';
+import { rowsIn } from '#study/card-files/rows.ts';
 
 const cellsOf = (text: string, separator = ',') =>
   Array.from(rowsIn(text.split('\n'), separator), ({ cells }) => cells.join('|'));

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type CardText, emptyCardText, partsOfPrompt } from '#content/own-cards/own-card.ts';
-import { exportCards } from '#services/cards/card-export.ts';
-import { readFileText } from '#services/cards/card-file-text.ts';
+import { exportCards } from '#device/services/cards/card-export.ts';
+import { readFileText } from '#device/services/cards/card-file-text.ts';
 import { cardsIn } from '#tests/support/card-files.ts';
 import { valueOf } from '#tests/support/stores.ts';
 

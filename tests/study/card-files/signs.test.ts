@@ -1,8 +1,8 @@
 /** A card shows every sign of its file, or the preview says that it does not. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { FileCards } from '#card-files/file-card.ts';
-import { escapedHtml, sideHtml } from '#card-files/side-html.ts';
+import type { FileCards } from '#study/card-files/file-card.ts';
+import { escapedHtml, sideHtml } from '#study/card-files/side-html.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { sidesOf } from '#content/own-cards/own-card-sides.ts';
 import { cardsIn, markdownIn } from '#tests/support/card-files.ts';

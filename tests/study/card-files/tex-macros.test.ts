@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutMacros } from '#card-files/tex-macros.ts';
+import { withoutMacros } from '#study/card-files/tex-macros.ts';
 import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import { ankiPackage } from '#tests/support/anki-packages.ts';
 import { readBytes } from '#tests/support/read-package.ts';

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { families } from '#drills/catalog.ts';
+import { families } from '#study/drills/catalog.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
-import { compareVectors } from '#drills/families/compare-vectors.ts';
+import { compareVectors } from '#study/drills/families/compare-vectors.ts';
 import { pointsFromChance, rightTexts } from './guessers.ts';
 
 test('every family has a test that solves its drills independently', () => {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { drawMixed } from '#assessment/mixed-draw.ts';
+import { drawMixed } from '#study/assessment/mixed-draw.ts';
 import type { FamilySummary } from '#content/compiled.ts';
-import { drillAfterMiss, drillHead, parseDrillId } from '#assessment/drill-head.ts';
-import { nextLevel, type DrillAnswer } from '#drills/next-level.ts';
-import { chooseCardDrill } from '#drills/card-drills.ts';
+import { drillAfterMiss, drillHead, parseDrillId } from '#study/assessment/drill-head.ts';
+import { nextLevel, type DrillAnswer } from '#study/drills/next-level.ts';
+import { chooseCardDrill } from '#study/drills/card-drills.ts';
 import { soundFamily } from '#tests/authoring/fixture.ts';
 
 const family = (id: string): FamilySummary => ({

@@ -1,9 +1,9 @@
 /** Solves the drills about designs from the rules that the course teaches, without a model and without the stored runs. */
-import { arrangeParts } from '#assessment/arrange-parts.ts';
+import { arrangeParts } from '#study/assessment/arrange-parts.ts';
 import type { Item } from '#content/questions/item.ts';
-import type { DrillSetUp } from '#drills/designs/subject.ts';
-import type { ChangeCase } from '#drills/designs/which-change.ts';
-import type { FaultCase } from '#drills/designs/which-fault.ts';
+import type { DrillSetUp } from '#study/drills/designs/subject.ts';
+import type { ChangeCase } from '#study/drills/designs/which-change.ts';
+import type { FaultCase } from '#study/drills/designs/which-fault.ts';
 
 /** Whether each threat can come true. */
 type Harms = (setUp: DrillSetUp) => Readonly<Record<string, boolean>>;

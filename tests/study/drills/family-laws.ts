@@ -1,14 +1,14 @@
 /** What must hold for every family of drills. `guessing.slow.test.ts` adds the law that needs many more seeds. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { arrangeParts } from '#assessment/arrange-parts.ts';
+import { arrangeParts } from '#study/assessment/arrange-parts.ts';
 import { item as itemSchema, type Item } from '#content/questions/item.ts';
-import { situationOf } from '#drills/drill-of.ts';
+import { situationOf } from '#study/drills/drill-of.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
-import { levels } from '#assessment/drill-head.ts';
-import type { Family } from '#drills/family.ts';
-import { collisionsIn } from '#figures/pictures/collisions.ts';
-import { isTable, layOut } from '#figures/pictures/lay-out.ts';
-import { USUAL_PX } from '#figures/pictures/sketch.ts';
+import { levels } from '#study/assessment/drill-head.ts';
+import type { Family } from '#study/drills/family.ts';
+import { collisionsIn } from '#view/figures/pictures/collisions.ts';
+import { isTable, layOut } from '#view/figures/pictures/lay-out.ts';
+import { USUAL_PX } from '#view/figures/pictures/sketch.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { wholeQuestion } from '#content/questions/question-words.ts';
 import { comparable, rightTexts } from './guessers.ts';

@@ -1,4 +1,4 @@
-import type { NodeEvent, Protocol } from '#simulator/protocol.ts';
+import type { NodeEvent, Protocol } from '#simulation/simulator/protocol.ts';
 
 /** One node of a real protocol, to which a test hands each event itself. */
 export function loneNode<Durable, Volatile, Message, Timer extends string, Request, Response>(

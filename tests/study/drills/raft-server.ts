@@ -1,6 +1,6 @@
 /** Puts a server of the simulator's Raft into the state that a drill describes. */
-import type { Log } from '#drills/raft-logs.ts';
-import type { ServerDraft } from '#protocols/raft/server.ts';
+import type { Log } from '#study/drills/raft-logs.ts';
+import type { ServerDraft } from '#simulation/protocols/raft/server.ts';
 
 export const withTerms = (log: Log) => log.map((term, operation) => ({ term, value: 'x', client: 9, operation }));
 

@@ -1,7 +1,7 @@
 import type { Item } from '#content/questions/item.ts';
-import type { Level } from '#assessment/drill-head.ts';
-import { makeDrill } from '#drills/drill-of.ts';
-import type { Family } from '#drills/family.ts';
+import type { Level } from '#study/assessment/drill-head.ts';
+import { makeDrill } from '#study/drills/drill-of.ts';
+import type { Family } from '#study/drills/family.ts';
 
 const place = { objective: 'an-objective', concept: 'a-concept', card: 'a-card', teaches: 'a-section#a-paragraph' };
 

@@ -1,9 +1,9 @@
 /** The log holds only the id of a drill, so an id has to keep giving the question that was asked. */
 import { expect, test } from 'vitest';
 import { hashText } from '#base/random.ts';
-import { families } from '#drills/catalog.ts';
-import { levels } from '#assessment/drill-head.ts';
-import { situationOf } from '#drills/drill-of.ts';
+import { families } from '#study/drills/catalog.ts';
+import { levels } from '#study/assessment/drill-head.ts';
+import { situationOf } from '#study/drills/drill-of.ts';
 import { rightTexts } from './guessers.ts';
 import { sampleDrill } from './sample-drill.ts';
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { getDailyShare, getDailySteps } from '#planner/deadline-pace.ts';
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { getDailyShare, getDailySteps } from '#study/planner/deadline-pace.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 
 const MONDAY = Date.UTC(2026, 10, 23) / DAY_MS;
 const WEEKEND = 0b110_0000;

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { collectionOf } from '#planner/collection.ts';
-import { dueCourseCards } from '#planner/due-cards.ts';
-import { fillSlots } from '#planner/limit.ts';
-import { mixedGroups } from '#planner/order.ts';
-import { isAfterPause } from '#planner/recent-days.ts';
-import { dayProjection } from '#progress/projections/day-projection.ts';
-import { recallProbability } from '#scheduling/forgetting-curve.ts';
-import type { ReviewCard } from '#scheduling/next-day.ts';
+import { collectionOf } from '#study/planner/collection.ts';
+import { dueCourseCards } from '#study/planner/due-cards.ts';
+import { fillSlots } from '#study/planner/limit.ts';
+import { mixedGroups } from '#study/planner/order.ts';
+import { isAfterPause } from '#study/planner/recent-days.ts';
+import { dayProjection } from '#study/progress/projections/day-projection.ts';
+import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
+import type { ReviewCard } from '#study/scheduling/next-day.ts';
 
 const TODAY = 20_500;
 const CONCEPTS = ['lease', 'lock', 'quorum', 'clock'];

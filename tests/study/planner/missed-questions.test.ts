@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
-import { countDueCards } from '#planner/due-cards.ts';
-import { narrowedTo } from '#planner/filtered-review.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { countDueCards } from '#study/planner/due-cards.ts';
+import { narrowedTo } from '#study/planner/filtered-review.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { readReview } from '#tests/support/read-review.ts';

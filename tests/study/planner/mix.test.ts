@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type MixedCard, mixed } from '#planner/mix.ts';
+import { type MixedCard, mixed } from '#study/planner/mix.ts';
 
 const CONCEPTS = ['lease', 'lock', 'quorum', 'clock', 'gossip'];
 const concept = fc.constantFrom(...CONCEPTS);

@@ -1,8 +1,8 @@
 /** Exact examples, with learners who never forget, so that each figure can be worked out by hand. */
 import { expect, test } from 'vitest';
-import { outlook } from '#planner/outlook.ts';
-import { defaultSettings } from '#progress/log/settings.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
+import { outlook } from '#study/planner/outlook.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
 
 const today = 20_500;
 const forever = { stability: 1e9, difficulty: 1 };

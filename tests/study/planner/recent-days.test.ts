@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { recentDays } from '#planner/recent-days.ts';
-import type { DayRow } from '#progress/projections/rows.ts';
+import { recentDays } from '#study/planner/recent-days.ts';
+import type { DayRow } from '#study/progress/projections/rows.ts';
 
 const TODAY = 20_500;
 const row = (day: number, graded = 1): DayRow => ({

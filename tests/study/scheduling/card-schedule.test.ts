@@ -1,9 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type CardMemory, dueDay, isPossiblePromise, memoryDigest, nextMemory } from '#scheduling/card-schedule.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { fuzzRange, LONGEST_INTERVAL_DAYS } from '#scheduling/fuzz.ts';
-import { type Grade, grades } from '#scheduling/memory.ts';
+import {
+  type CardMemory,
+  dueDay,
+  isPossiblePromise,
+  memoryDigest,
+  nextMemory,
+} from '#study/scheduling/card-schedule.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { fuzzRange, LONGEST_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
+import { type Grade, grades } from '#study/scheduling/memory.ts';
 
 const TODAY = 20_500;
 const LONGEST_DAY = TODAY + LONGEST_INTERVAL_DAYS;

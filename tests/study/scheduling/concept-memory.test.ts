@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measuredCards } from '#scheduling/concept-memory.ts';
+import { measuredCards } from '#study/scheduling/concept-memory.ts';
 
 test('a concept is measured by the cards of main steps, unless it has only optional ones', () => {
   const optional = [{ isDeeper: true as const }, { isDeeper: true as const, extraStep: 'section#step' }];

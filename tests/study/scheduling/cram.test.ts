@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { answerCram, doneCount, openIndex, startCram } from '#scheduling/cram.ts';
+import { answerCram, doneCount, openIndex, startCram } from '#study/scheduling/cram.ts';
 
 /** Gives these answers, and knows every card after them. Returns what was asked. */
 function play(size: number, answers: readonly boolean[]) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { daysKnownAfter } from '#scheduling/days-known.ts';
-import type { Grade } from '#scheduling/memory.ts';
+import { daysKnownAfter } from '#study/scheduling/days-known.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
 
 const check = (...days: readonly Grade[][]) =>
   days.reduce(

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { createEmptyCard, FSRSAlgorithm, fsrs as fullScheduler, Rating, get_fuzz_range } from 'ts-fsrs';
 import { expect, test } from 'vitest';
-import { recallProbability } from '#scheduling/forgetting-curve.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { fuzzRange, LONGEST_INTERVAL_DAYS } from '#scheduling/fuzz.ts';
-import { type Grade, grades, type MemoryState } from '#scheduling/memory.ts';
+import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { fuzzRange, LONGEST_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
+import { type Grade, grades, type MemoryState } from '#study/scheduling/memory.ts';
 
 const DAY_MS = 86_400_000;
 const START_MS = Date.UTC(2026, 0, 1, 12);

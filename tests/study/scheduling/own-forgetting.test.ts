@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { correctedRetention, forgettingRatio } from '#scheduling/own-forgetting.ts';
+import { correctedRetention, forgettingRatio } from '#study/scheduling/own-forgetting.ts';
 
 const ratio = (real: number, expected: number) => forgettingRatio([{ misses: { real, expected } }]);
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { recallCurve } from '#scheduling/recall-curve.ts';
+import { recallCurve } from '#study/scheduling/recall-curve.ts';
 
 const good = (day: number, stability: number) => ({ day, grade: 'good', stability }) as const;
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { grades } from '#scheduling/memory.ts';
+import { grades } from '#study/scheduling/memory.ts';
 import {
   currentCard,
   gradeCurrent,
@@ -9,7 +9,7 @@ import {
   firstGrades,
   sessionCounts,
   startSession,
-} from '#scheduling/session.ts';
+} from '#study/scheduling/session.ts';
 
 const sessionOf = (cards: string): Session => startSession([...cards].map((card) => ({ card, isNew: false })));
 const waitingIn = (session: Session): string => session.waiting.map(({ card }) => card).join('');

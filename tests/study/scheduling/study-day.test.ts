@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { dayStartMs, describeDue, localDateOf, studyDayOf } from '#scheduling/study-day.ts';
+import { dayStartMs, describeDue, localDateOf, studyDayOf } from '#study/scheduling/study-day.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;

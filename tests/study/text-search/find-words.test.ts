@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { normalized, hasWordBeginning, wordsIn } from '#text-search/find-words.ts';
+import { normalized, hasWordBeginning, wordsIn } from '#study/text-search/find-words.ts';
 
 test('a search ignores accents, capitals, and the shapes of apostrophes and dashes', () => {
   expect(normalized('Café — Brewer’s')).toBe("cafe - brewer's");

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Findable } from '#text-search/findable.ts';
-import { hasWord } from '#text-search/has-word.ts';
-import { searchCourse } from '#text-search/rank.ts';
+import type { Findable } from '#study/text-search/findable.ts';
+import { hasWord } from '#study/text-search/has-word.ts';
+import { searchCourse } from '#study/text-search/rank.ts';
 import { indexOf } from '#tests/support/course-index.ts';
 
 const texts = [

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { answeringPassage } from '#text-search/answering-sentence.ts';
-import type { Findable } from '#text-search/findable.ts';
-import { searchCourse } from '#text-search/rank.ts';
+import { answeringPassage } from '#study/text-search/answering-sentence.ts';
+import type { Findable } from '#study/text-search/findable.ts';
+import { searchCourse } from '#study/text-search/rank.ts';
 import { indexOf } from '#tests/support/course-index.ts';
 
 const ranked = (all: readonly Findable[], query: string, synonyms: string[][] = []) =>

@@ -1,6 +1,6 @@
 /** Makes buckets on a real S3 server, as their owner would. */
 import { AwsClient } from 'aws4fetch';
-import { corsRuleFor } from '#screens/sync/cors-rule.ts';
+import { corsRuleFor } from '#view/screens/sync/cors-rule.ts';
 import { type StorageServer, succeeded } from './storage-server.ts';
 
 interface AccessKey {

@@ -1,16 +1,21 @@
 /** The real service for sync, with its worker's program on this thread and its storage in memory. */
 import 'fake-indexeddb/auto';
 import { failed, ok } from '#base/result.ts';
-import type { Services } from '#services/services.ts';
-import { createSync, type RunningSync, type RunTask, type SyncDependencies } from '#services/sync/create-sync.ts';
-import type { SyncSwitch } from '#services/sync-switch.ts';
-import { openKnownFiles } from '#sync/known-files.ts';
-import { addressOf, type RemoteAccess } from '#sync/pairing.ts';
-import type { Remote } from '#sync/remote.ts';
-import { importKey } from '#sync/sealing.ts';
-import { sync } from '#sync/sync.ts';
-import { testConnection } from '#sync/test-connection.ts';
-import { newToken } from '#storage/new-token.ts';
+import type { Services } from '#device/services/services.ts';
+import {
+  createSync,
+  type RunningSync,
+  type RunTask,
+  type SyncDependencies,
+} from '#device/services/sync/create-sync.ts';
+import type { SyncSwitch } from '#device/services/sync-switch.ts';
+import { openKnownFiles } from '#device/sync/known-files.ts';
+import { addressOf, type RemoteAccess } from '#device/sync/pairing.ts';
+import type { Remote } from '#device/sync/remote.ts';
+import { importKey } from '#device/sync/sealing.ts';
+import { sync } from '#device/sync/sync.ts';
+import { testConnection } from '#device/sync/test-connection.ts';
+import { newToken } from '#device/storage/new-token.ts';
 
 export interface FakeSync extends SyncSwitch {
   readonly service: RunningSync;

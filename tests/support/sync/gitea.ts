@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { giteaCorsFor } from '#screens/sync/cors-rule.ts';
+import { giteaCorsFor } from '#view/screens/sync/cors-rule.ts';
 import { installServer } from './install-servers.ts';
 import { freePorts, LOOPBACK, runServer, type StorageServer, succeeded } from './storage-server.ts';
 

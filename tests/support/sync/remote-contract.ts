@@ -1,12 +1,12 @@
 /** What sync relies on in every kind of storage. It runs against the fake GitHub and the real servers. */
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { LARGEST_DOWNLOAD_BYTES } from '#sync/limits.ts';
-import { openRemote } from '#sync/open-remote.ts';
-import type { RemoteAccess } from '#sync/pairing.ts';
-import type { Remote, RemoteFile } from '#sync/remote.ts';
-import { importKey } from '#sync/sealing.ts';
-import { testConnection } from '#sync/test-connection.ts';
+import { LARGEST_DOWNLOAD_BYTES } from '#device/sync/limits.ts';
+import { openRemote } from '#device/sync/open-remote.ts';
+import type { RemoteAccess } from '#device/sync/pairing.ts';
+import type { Remote, RemoteFile } from '#device/sync/remote.ts';
+import { importKey } from '#device/sync/sealing.ts';
+import { testConnection } from '#device/sync/test-connection.ts';
 import { testImage } from '../images.ts';
 import { errorOf, valueOf } from '../stores.ts';
 import { loopbackNetwork, type StorageServer } from './storage-server.ts';

@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { SyncNetwork } from '#sync/http.ts';
-import type { RemoteAccess } from '#sync/pairing.ts';
+import type { SyncNetwork } from '#device/sync/http.ts';
+import type { RemoteAccess } from '#device/sync/pairing.ts';
 
 export interface TestStorage {
   readonly access: RemoteAccess;

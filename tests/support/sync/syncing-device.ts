@@ -1,16 +1,16 @@
 /** A device with the real log, the real cache of known files and the real sync, in Node. */
-import type { LogEvent } from '#progress/log/event.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
-import { textsWritten } from '#progress/writing/writing-edits.ts';
-import type { CardImage } from '#storage/image-file.ts';
-import type { ProgressStore } from '#storage/progress-store.ts';
-import { toBase64 } from '#sync/base64.ts';
-import { openKnownFiles } from '#sync/known-files.ts';
-import type { Remote } from '#sync/remote.ts';
-import { importKey } from '#sync/sealing.ts';
-import type { SyncParts } from '#sync/sync-parts.ts';
-import { sync } from '#sync/sync.ts';
-import { openSyncedLog } from '#sync/synced-log.ts';
+import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import type { CardImage } from '#device/storage/image-file.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
+import { toBase64 } from '#device/sync/base64.ts';
+import { openKnownFiles } from '#device/sync/known-files.ts';
+import type { Remote } from '#device/sync/remote.ts';
+import { importKey } from '#device/sync/sealing.ts';
+import type { SyncParts } from '#device/sync/sync-parts.ts';
+import { sync } from '#device/sync/sync.ts';
+import { openSyncedLog } from '#device/sync/synced-log.ts';
 import { gradeOf } from '../histories.ts';
 import { memoryImages } from '../images.ts';
 import { openStore, testDependencies, valueOf } from '../stores.ts';

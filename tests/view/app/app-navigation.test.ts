@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
-import { createNavigation } from '#app/app-navigation.ts';
+import { createNavigation } from '#view/app/app-navigation.ts';
 
 test('a new version is offered once it is ready and no screen is holding updates back', () => {
   const updateReady = signal(false);

@@ -3,11 +3,11 @@ import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testi
 import { signal } from '@preact/signals';
 import { h } from 'preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { App } from '#app/app.tsx';
-import { createNavigation, type AppNavigation } from '#app/app-navigation.ts';
-import { openPage, type Page } from '#app/page.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { useServices, type Services } from '#services/services.ts';
+import { App } from '#view/app/app.tsx';
+import { createNavigation, type AppNavigation } from '#view/app/app-navigation.ts';
+import { openPage, type Page } from '#view/app/page.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { useServices, type Services } from '#device/services/services.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 
 let services: FakeServices;
@@ -296,7 +296,7 @@ test('if a reload would lose answers, the new version waits and says why', async
 });
 
 test('while the progress is rebuilt, a progress bar shows how far it is', async () => {
-  const { rebuildFraction } = await import('#app/rebuild-fraction.ts');
+  const { rebuildFraction } = await import('#view/app/rebuild-fraction.ts');
   await start('/practise/');
   await act(async () => {
     rebuildFraction.value = 0.4;

@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { applySettings } from '#app/apply-settings.ts';
+import { applySettings } from '#view/app/apply-settings.ts';
 import { ok } from '#base/result.ts';
-import { defaultSettings, type Settings } from '#progress/log/settings.ts';
-import type { ProgressStore } from '#services/study/progress-service.ts';
+import { defaultSettings, type Settings } from '#study/progress/log/settings.ts';
+import type { ProgressStore } from '#device/services/study/progress-service.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
 afterEach(() => {
   shortcutsEnabled.value = true;

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
-import { followReturning } from '#app/follow-returning.ts';
+import { followReturning } from '#view/app/follow-returning.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
 test('anything but a setting makes a learner a returning one, even a single drill', async () => {

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { createRouter } from '#app/router.ts';
-import { returnTo, viewpointNow } from '#app/scroll-and-focus.ts';
+import { createRouter } from '#view/app/router.ts';
+import { returnTo, viewpointNow } from '#view/app/scroll-and-focus.ts';
 
 afterEach(() => document.body.replaceChildren());
 

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { beforeAll, expect, test, vi } from 'vitest';
-import { keepFocus } from '#app/keep-focus.ts';
+import { keepFocus } from '#view/app/keep-focus.ts';
 
 beforeAll(keepFocus);
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { pageAgeMs } from '#app/page-age.ts';
+import { pageAgeMs } from '#view/app/page-age.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

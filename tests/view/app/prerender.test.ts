@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { render, pagePaths } from '#app/render.tsx';
+import { render, pagePaths } from '#view/app/render.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 test('every path has a page with one h1, no style attribute and no personal data', async () => {

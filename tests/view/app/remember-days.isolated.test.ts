@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { keepRememberingDays } from '#app/remember-days.ts';
-import { readFirstPaint } from '#services/device/first-paint.ts';
-import { areDaysKept } from '#services/device/remembered-days.ts';
+import { keepRememberingDays } from '#view/app/remember-days.ts';
+import { readFirstPaint } from '#device/services/device/first-paint.ts';
+import { areDaysKept } from '#device/services/device/remembered-days.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
 test('the days are remembered for a learner who has begun, but is not yet marked as returning', async () => {

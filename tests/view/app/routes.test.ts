@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { canonical } from '#app/canonical-path.ts';
-import { matchRoute, routes } from '#app/routes.ts';
+import { canonical } from '#view/app/canonical-path.ts';
+import { matchRoute, routes } from '#view/app/routes.ts';
 
 test.each([
   ['/', '/', {}],

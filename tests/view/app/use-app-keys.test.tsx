@@ -2,7 +2,7 @@
 import { fireEvent, render } from '@testing-library/preact';
 import type { ComponentChildren } from 'preact';
 import { expect, test, vi } from 'vitest';
-import { useAppKeys } from '#app/use-app-keys.ts';
+import { useAppKeys } from '#view/app/use-app-keys.ts';
 
 function Page({ children }: { readonly children: ComponentChildren }) {
   useAppKeys();

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, render } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { emptyDraft } from '#features/item/draft.ts';
-import { useWholeFoot } from '#features/item/use-whole-foot.ts';
+import { emptyDraft } from '#view/features/item/draft.ts';
+import { useWholeFoot } from '#view/features/item/use-whole-foot.ts';
 
 afterEach(() => {
   cleanup();

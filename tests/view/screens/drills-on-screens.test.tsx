@@ -1,17 +1,17 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { drillOf } from '#drills/drill-of.ts';
-import { drillHead, type Level } from '#assessment/drill-head.ts';
-import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import { drillScreen } from '#screens/practise/drill-screen.tsx';
-import { mixedScreen } from '#screens/practise/mixed-screen.tsx';
-import { createLessonModel } from '#screens/lesson/lesson-model.ts';
-import { SectionQuestions } from '#screens/lesson/section-questions.tsx';
-import { loadNewQuestion, loadMissedQuestions } from '#screens/review/load-questions.ts';
-import { reviewScreen } from '#screens/review/review-screen.tsx';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { drillOf } from '#study/drills/drill-of.ts';
+import { drillHead, type Level } from '#study/assessment/drill-head.ts';
+import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { drillScreen } from '#view/screens/practise/drill-screen.tsx';
+import { mixedScreen } from '#view/screens/practise/mixed-screen.tsx';
+import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
+import { SectionQuestions } from '#view/screens/lesson/section-questions.tsx';
+import { loadNewQuestion, loadMissedQuestions } from '#view/screens/review/load-questions.ts';
+import { reviewScreen } from '#view/screens/review/review-screen.tsx';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
 import { addTwin, soundFamily } from '#tests/authoring/fixture.ts';
 import { rightTexts } from '#tests/study/drills/guessers.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';

@@ -1,17 +1,17 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
-import { Prose } from '#figures/prose.tsx';
-import { CardFace } from '#features/cards/card-face.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import { References } from '#features/reading/references.tsx';
-import { storageErrorWords } from '#features/saving/storage-error-words.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { ServicesContext } from '#services/services.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { CardFace } from '#view/features/cards/card-face.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import { References } from '#view/features/reading/references.tsx';
+import { storageErrorWords } from '#view/features/saving/storage-error-words.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { ServicesContext } from '#device/services/services.ts';
 import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
-import { LiveRegion } from '#ui/layout/live-region.tsx';
+import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 
 afterEach(() => {
   cleanup();

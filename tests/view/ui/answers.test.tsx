@@ -2,13 +2,13 @@
 import { fireEvent, render, screen, within } from '@testing-library/preact';
 import { useState } from 'preact/hooks';
 import { expect, test } from 'vitest';
-import { CheckboxList } from '#ui/answers/checkbox-list.tsx';
-import { ChoiceBlank, FilledBlank } from '#ui/answers/choice-blank.tsx';
-import { LiveRegion } from '#ui/layout/live-region.tsx';
-import { MatchList } from '#ui/answers/match-list.tsx';
-import { NumberField } from '#ui/controls/number-field.tsx';
-import { OptionList } from '#ui/answers/option-list.tsx';
-import { OrderList } from '#ui/answers/order-list.tsx';
+import { CheckboxList } from '#view/ui/answers/checkbox-list.tsx';
+import { ChoiceBlank, FilledBlank } from '#view/ui/answers/choice-blank.tsx';
+import { LiveRegion } from '#view/ui/layout/live-region.tsx';
+import { MatchList } from '#view/ui/answers/match-list.tsx';
+import { NumberField } from '#view/ui/controls/number-field.tsx';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
+import { OrderList } from '#view/ui/answers/order-list.tsx';
 
 const options = [
   { id: 'lost', text: 'It is lost', why: 'Nothing was lost.' },

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { ringLayout } from '#ui/drawing/ring-layout.ts';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { ringLayout } from '#view/ui/drawing/ring-layout.ts';
 
 test.each([0, 1, 2, 3, 6, 7, 8, 14, 40, 41, 99, 160, 161, 200, 1000])(
   'in a ring of %i nodes, none touches another, leaves the canvas or covers the centre',

@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { Grades } from '#ui/answers/grades.tsx';
-import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
-import { Rail } from '#ui/charts/rail.tsx';
-import { Beads } from '#ui/drawing/beads.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Grades } from '#view/ui/answers/grades.tsx';
+import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { Rail } from '#view/ui/charts/rail.tsx';
+import { Beads } from '#view/ui/drawing/beads.tsx';
 
 test('a disabled button keeps the focus, but does nothing and submits no form', () => {
   const done: string[] = [];

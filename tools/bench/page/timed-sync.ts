@@ -1,10 +1,10 @@
 /** Runs the app's own worker for sync on databases of the bench, and grades cards meanwhile. */
 import { assert } from '#base/assert.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import { browserDependencies } from '#storage/browser-dependencies.ts';
-import { createIndexedDbStore } from '#storage/indexeddb-store.ts';
-import type { Pairing } from '#sync/pairing.ts';
-import type { SyncReply, SyncRequest } from '#workers/sync-worker.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { browserDependencies } from '#device/storage/browser-dependencies.ts';
+import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
+import type { Pairing } from '#device/sync/pairing.ts';
+import type { SyncReply, SyncRequest } from '#device/workers/sync-worker.ts';
 
 const storeOf = (name: string) => createIndexedDbStore({ ...browserDependencies, name });
 

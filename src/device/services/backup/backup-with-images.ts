@@ -9,10 +9,10 @@ import {
   type ImageArchive,
   type StoredImages,
   storeImagesOf,
-} from '#services/images/image-files.ts';
-import type { ImageError } from '#services/images/image-service.ts';
-import type { Services } from '#services/services.ts';
-import { textOfBackup } from '#storage/backup-file.ts';
+} from '#device/services/images/image-files.ts';
+import type { ImageError } from '#device/services/images/image-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { textOfBackup } from '#device/storage/backup-file.ts';
 import { notingInterruption } from './interruptions.ts';
 import type { BackupError, BackupSummary, RestoreReport } from './backup-service.ts';
 
@@ -105,6 +105,6 @@ async function absentImages(
   const absent = [...notInFile].filter((id) => !(sizes.ok && sizes.value.has(id)));
   if (absent.length === 0) return { count: 0, source };
   // Only now is it worth reading every line, to leave out the pictures that no card shows any more.
-  const shown = await (await import('#storage/backup-images.ts')).imagesShownIn(text);
+  const shown = await (await import('#device/storage/backup-images.ts')).imagesShownIn(text);
   return { count: absent.filter((id) => shown.has(id)).length, source };
 }

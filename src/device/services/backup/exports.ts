@@ -1,7 +1,7 @@
 /** Exports the learner's grades as a table for other programs. For backups, see `log-backup.ts`. */
-import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import { isKnown } from '#progress/projections/subjects.ts';
-import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
+import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import { isKnown } from '#study/progress/projections/subjects.ts';
+import { DAY_MS, studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
 
 /**
  * Every grade on a line of its own, including grades that were undone. `given_in` says whether it comes from a review,

@@ -1,16 +1,16 @@
 /** Lets the next start tell the learner that an import or a restore was cut off. */
 import { signal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import type { ImageStore } from '#services/images/image-service.ts';
-import { interruptibly, isInterrupted } from '#storage/interruptible.ts';
-import type { StorageError } from '#storage/progress-store.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import type { ImageStore } from '#device/services/images/image-service.ts';
+import { interruptibly, isInterrupted } from '#device/storage/interruptible.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import {
   forgetUnfinishedWork,
   noteUnfinishedWork,
   readUnfinishedWork,
   type UnfinishedWork,
-} from '#storage/unfinished-work.ts';
+} from '#device/storage/unfinished-work.ts';
 
 export interface Interruption extends UnfinishedWork {
   /** How many of its pictures this device does not have. */

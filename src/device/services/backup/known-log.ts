@@ -1,8 +1,8 @@
 import type { Signal } from '@preact/signals';
-import type { KnownLog } from '#services/device/device-service.ts';
-import { readFirstPaint } from '#services/device/first-paint.ts';
-import type { StoreSummary } from '#services/study/progress-service.ts';
-import { keepText, keptText } from '#services/device/kept-text.ts';
+import type { KnownLog } from '#device/services/device/device-service.ts';
+import { readFirstPaint } from '#device/services/device/first-paint.ts';
+import type { StoreSummary } from '#device/services/study/progress-service.ts';
+import { keepText, keptText } from '#device/services/device/kept-text.ts';
 
 /**
  * Remembers the device id outside the database. If the database is emptied, its new log comes with another device id,

@@ -1,15 +1,15 @@
 import type { Result } from '#base/result.ts';
 import { failed, ok } from '#base/result.ts';
-import { textOfBackup } from '#storage/backup-file.ts';
-import { describeBackup, writeBackup } from '#storage/backup-text.ts';
-import { isInterrupted } from '#storage/interruptible.ts';
-import type { ProgressStore } from '#storage/progress-store.ts';
-import type { RestoreError, RestoreReport } from '#storage/restoring.ts';
+import { textOfBackup } from '#device/storage/backup-file.ts';
+import { describeBackup, writeBackup } from '#device/storage/backup-text.ts';
+import { isInterrupted } from '#device/storage/interruptible.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
+import type { RestoreError, RestoreReport } from '#device/storage/restoring.ts';
 import type { BackupService } from './backup-service.ts';
 import { courseKeyOf, courseNameOf } from './course-name.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { Clock } from '#services/device/clock.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { Clock } from '#device/services/device/clock.ts';
 
 export interface BackupDependencies {
   readonly progress: ProgressStore;
@@ -46,7 +46,7 @@ export function createBackupService({ progress, clock, content, restoreInWorker 
       if (restored) return restored;
       // Parsing a large backup takes seconds, only for its merge to be rejected.
       if (isInterrupted()) return failed({ kind: 'interrupted' });
-      const { restoreBackup } = await import('#storage/restoring.ts');
+      const { restoreBackup } = await import('#device/storage/restoring.ts');
       return restoreBackup(progress, file, onProgress);
     },
   };

@@ -1,4 +1,4 @@
-import { href } from '#services/device/navigation-service.ts';
+import { href } from '#device/services/device/navigation-service.ts';
 
 /**
  * The file that another app has shared with the installed app, if there is one. Only the first call returns it. After a

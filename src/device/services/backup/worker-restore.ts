@@ -1,6 +1,6 @@
 import type { Result } from '#base/result.ts';
-import type { RestoreError, RestoreReport } from '#storage/restoring.ts';
-import type { RestoreReply, RestoreRequest } from '#workers/log-worker.ts';
+import type { RestoreError, RestoreReport } from '#device/storage/restoring.ts';
+import type { RestoreReply, RestoreRequest } from '#device/workers/log-worker.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
 import type { WorkerFor } from '../ask-worker.ts';
 

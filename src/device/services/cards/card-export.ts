@@ -1,13 +1,13 @@
 /** The one file of cards that Quorum writes, for Anki or for a colleague's Quorum. It holds no schedules. */
-import { LARGEST_FILE_BYTES, MOST_CARDS } from '#card-files/limits.ts';
-import { noteOf } from '#card-files/own-note.ts';
-import { sharedFile, SUSPENDED_TAG } from '#card-files/shared-file.ts';
-import type { ImageFileNames } from '#card-files/side-html.ts';
+import { LARGEST_FILE_BYTES, MOST_CARDS } from '#study/card-files/limits.ts';
+import { noteOf } from '#study/card-files/own-note.ts';
+import { sharedFile, SUSPENDED_TAG } from '#study/card-files/shared-file.ts';
+import type { ImageFileNames } from '#study/card-files/side-html.ts';
 import { imageIdsIn } from '#content/own-cards/card-images.ts';
 import type { DeckCard } from '#content/compiled.ts';
 import { keyOfOwnCard, ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type CardText, type OwnCard, partsOfText } from '#content/own-cards/own-card.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
 import { courseNote } from './course-note.ts';
 
 interface ExportedCards {

@@ -1,6 +1,6 @@
 /** Reads the text of a file of cards, in whichever encoding it was saved, and recognises files that are not text. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { LARGEST_FILE_BYTES } from '#card-files/limits.ts';
+import { LARGEST_FILE_BYTES } from '#study/card-files/limits.ts';
 
 /** An `archive` is a ZIP file that may well be one of Anki's packages. */
 export type FileError =

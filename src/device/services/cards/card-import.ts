@@ -1,13 +1,13 @@
 /** Writes a planned import to the log, whole or not at all, and takes it out again. */
 import { ok, type Result } from '#base/result.ts';
 import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
-import { deckNamed } from '#progress/decks/deck-naming.ts';
-import type { EventBody, ImportedSchedule, WritingEdit } from '#progress/log/event.ts';
-import { importChanged, undoVersionOf } from '#progress/decks/imports.ts';
-import { deletionOf, editOf, inBatches, MOST_EDITS, textsWritten } from '#progress/writing/writing-edits.ts';
-import { isPresent, MARKUP_FIELD, textOf, type Texts, type WritingRow } from '#progress/writing/writing.ts';
-import type { Services } from '#services/services.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
+import { deckNamed } from '#study/progress/decks/deck-naming.ts';
+import type { EventBody, ImportedSchedule, WritingEdit } from '#study/progress/log/event.ts';
+import { importChanged, undoVersionOf } from '#study/progress/decks/imports.ts';
+import { deletionOf, editOf, inBatches, MOST_EDITS, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { isPresent, MARKUP_FIELD, textOf, type Texts, type WritingRow } from '#study/progress/writing/writing.ts';
+import type { Services } from '#device/services/services.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
 import { changesHoldings, type ImportPlan, type PlannedText, renamesDeck, writtenSchedulesOf } from './import-plan.ts';
 import { mapInSlices } from './pauses.ts';
 

@@ -1,10 +1,10 @@
 /** Where a card stands: whether it is in the reviews, when it is due, and how likely the learner is to recall it now. */
 import { majorOf } from '#content/revision.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import { isWeak } from '#progress/memory/weak-card.ts';
-import { recallProbability } from '#scheduling/forgetting-curve.ts';
-import { askedOn } from '#scheduling/next-day.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { isWeak } from '#study/progress/memory/weak-card.ts';
+import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
+import { askedOn } from '#study/scheduling/next-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { StudyCard } from './study-card.ts';
 
 export type CardStatus =

@@ -1,11 +1,11 @@
 /** Writes a card of the course as a note for Anki, in the learner's wording if there is one. */
-import { BASIC, EDITED_TAG, SUSPENDED_TAG, type AnkiNote } from '#card-files/shared-file.ts';
-import { escapedHtml } from '#card-files/side-html.ts';
+import { BASIC, EDITED_TAG, SUSPENDED_TAG, type AnkiNote } from '#study/card-files/shared-file.ts';
+import { escapedHtml } from '#study/card-files/side-html.ts';
 import type { DeckCard } from '#content/compiled.ts';
 import { parseMarkup, type MarkupNode } from '#content/text/markup.ts';
 import { majorOf } from '#content/revision.ts';
-import { isWordingOutdated } from '#progress/writing/card-wording.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
+import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
 
 /** A card with a blank becomes a question and an answer too. */
 export function courseNote(card: DeckCard, row: CardRow | undefined): AnkiNote {

@@ -3,8 +3,8 @@
  * the cards that the learner wrote.
  */
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import type { Import } from '#progress/decks/imports.ts';
-import { askedCards } from '#planner/plan.ts';
+import type { Import } from '#study/progress/decks/imports.ts';
+import { askedCards } from '#study/planner/plan.ts';
 import type { CardList } from './card-list.ts';
 import { isStarted } from './card-status.ts';
 import type { StudyCard } from './study-card.ts';

@@ -1,8 +1,8 @@
 import { ok, type Result } from '#base/result.ts';
-import { undoVersionOf } from '#progress/decks/imports.ts';
-import { isKnown } from '#progress/projections/subjects.ts';
-import { IMPORT_FIELD } from '#progress/writing/writing.ts';
-import type { ProgressStore, StorageError } from '#services/study/progress-service.ts';
+import { undoVersionOf } from '#study/progress/decks/imports.ts';
+import { isKnown } from '#study/progress/projections/subjects.ts';
+import { IMPORT_FIELD } from '#study/progress/writing/writing.ts';
+import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
 
 /** The keys of the imported texts that the learner has changed by hand. It reads the whole log. */
 export async function readEditedKeys(progress: ProgressStore): Promise<Result<ReadonlySet<string>, StorageError>> {

@@ -1,10 +1,10 @@
 /** Reads only the newest cards of a very long list, so that it can be shown before all texts and schedules are read. */
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import { collectionOf, ownCardsIn } from '#planner/collection.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import type { Services } from '#services/services.ts';
-import { readSettings } from '#services/study/settings.ts';
-import { noStanding } from '#progress/course/standing.ts';
+import { collectionOf, ownCardsIn } from '#study/planner/collection.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import type { Services } from '#device/services/services.ts';
+import { readSettings } from '#device/services/study/settings.ts';
+import { noStanding } from '#study/progress/course/standing.ts';
 import { type CardList, listOwnCards } from './card-list.ts';
 
 /** Its `collection` knows only the rows of these cards. */

@@ -1,10 +1,10 @@
 /** Stores the pictures of an import before its cards, and takes them out again. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { imageIdsIn } from '#content/own-cards/card-images.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import type { CardImage, ImageError } from '#services/images/image-service.ts';
-import type { Services } from '#services/services.ts';
-import { imageNamed, imagesNamed, type NamedImage } from '#storage/named-images.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import type { CardImage, ImageError } from '#device/services/images/image-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { imageNamed, imagesNamed, type NamedImage } from '#device/storage/named-images.ts';
 import type { ImportPlan } from './import-plan.ts';
 import type { ImportSource } from './import-source.ts';
 import { askPackageWorker, type ReaderError } from './package-service.ts';

@@ -1,8 +1,8 @@
 /** What the plan of an import comes to, with the learner's choices. */
-import type { PlannedSchedule } from '#workers/import/import-schedules.ts';
-import type { ImportPlan } from '#workers/import/plan-import.ts';
-import type { Outcome, PlannedText } from '#workers/import/plan-text.ts';
-import { changesSides } from '#workers/import/planned-changes.ts';
+import type { PlannedSchedule } from '#device/workers/import/import-schedules.ts';
+import type { ImportPlan } from '#device/workers/import/plan-import.ts';
+import type { Outcome, PlannedText } from '#device/workers/import/plan-text.ts';
+import { changesSides } from '#device/workers/import/planned-changes.ts';
 
 export type { ImportPlan, PlannedSchedule, PlannedText };
 

@@ -1,11 +1,11 @@
 /** Tells what kind of source the learner has chosen for an import, and reads its text. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { isJson } from '#card-files/json/is-json.ts';
-import { LARGEST_FILE_BYTES } from '#card-files/limits.ts';
-import { hasMarkdownName, isMarkdown, type TextFile } from '#card-files/markdown/is-markdown.ts';
-import { PASTED } from '#progress/decks/imports.ts';
-import { type ArchiveError, archiveIn } from '#services/images/image-files.ts';
-import type { ReadMedium } from '#storage/named-images.ts';
+import { isJson } from '#study/card-files/json/is-json.ts';
+import { LARGEST_FILE_BYTES } from '#study/card-files/limits.ts';
+import { hasMarkdownName, isMarkdown, type TextFile } from '#study/card-files/markdown/is-markdown.ts';
+import { PASTED } from '#study/progress/decks/imports.ts';
+import { type ArchiveError, archiveIn } from '#device/services/images/image-files.ts';
+import type { ReadMedium } from '#device/storage/named-images.ts';
 import { type FileError, readFileText } from './card-file-text.ts';
 
 /** Pasted text, or files. Pictures may be among them. */

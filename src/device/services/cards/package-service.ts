@@ -1,8 +1,8 @@
 /** Asks the worker that reads Anki's packages. Each request has a worker of its own, whose memory ends with it. */
-import type { PreviewPart } from '#workers/import/preview-parts.ts';
-import type { PackageAnswers, PackageReply, PackageRequest } from '#workers/package-worker.ts';
-import type { PackageError } from '#workers/package/archive.ts';
-import type { PackageDeck } from '#workers/package/read-package.ts';
+import type { PreviewPart } from '#device/workers/import/preview-parts.ts';
+import type { PackageAnswers, PackageReply, PackageRequest } from '#device/workers/package-worker.ts';
+import type { PackageError } from '#device/workers/package/archive.ts';
+import type { PackageDeck } from '#device/workers/package/read-package.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
 import type { WorkerFor } from '../ask-worker.ts';
 

@@ -1,12 +1,12 @@
 /** Finds the cards that a filter of the list of cards names, and asks the planner for their review. */
 import { ok, type Result } from '#base/result.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
-import type { Collection } from '#planner/collection.ts';
-import { type FilteredReview, filteredReview, isNewToday } from '#planner/filtered-review.ts';
-import { type Review, reviewOf } from '#planner/review.ts';
-import type { Services } from '#services/services.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import { type FilteredReview, filteredReview, isNewToday } from '#study/planner/filtered-review.ts';
+import { type Review, reviewOf } from '#study/planner/review.ts';
+import type { Services } from '#device/services/services.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 import { type CardFilter, filterCards, filterOfQuery, pageOfFilter, queryOfFilter } from './card-filter.ts';
 import { type CardList, type ListedCard, readCardList } from './card-list.ts';
 import { deckIdOf } from './decks.ts';

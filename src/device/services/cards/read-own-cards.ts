@@ -1,8 +1,8 @@
 import { ok, type Result } from '#base/result.ts';
 import type { Deck } from '#content/compiled.ts';
 import { isOwnCardId, keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import { isPresent } from '#progress/writing/writing.ts';
-import type { ProgressStore, StorageError } from '#services/study/progress-service.ts';
+import { isPresent } from '#study/progress/writing/writing.ts';
+import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
 import { ownCardsOf, type StudyCard } from './study-card.ts';
 
 /** Reads the texts of the own cards among `ids`, and no others. A card that was deleted is left out. */

@@ -1,8 +1,8 @@
 /** The cards that an update has removed from the course, and where Progress lists them. */
 import type { Tombstone } from '#content/ledger.ts';
 import { plainText } from '#content/text/markup.ts';
-import type { Collection } from '#planner/collection.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
 
 export type RetiredCard = Tombstone & Pick<CardRow, 'reworded'>;
 

@@ -1,15 +1,15 @@
 /** Has a worker make the preview of a source of any kind. It writes nothing. */
 import { failed } from '#base/result.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import type { Services } from '#services/services.ts';
-import { newVersion } from '#services/study/new-version.ts';
-import type { LogReader } from '#storage/log-reader.ts';
-import type { NamedImage, ReadMedium } from '#storage/named-images.ts';
-import type { ImportReply, ImportRequest } from '#workers/import-worker.ts';
-import { type PreviewPart, withParts } from '#workers/import/preview-parts.ts';
-import type { CardsPreview, PlanChoices, Previewed } from '#workers/import/preview.ts';
-import type { TableGuesses, TextChoices, TextError } from '#workers/import/text-cards.ts';
-import type { TextRequest } from '#workers/import/text-preview.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import type { Services } from '#device/services/services.ts';
+import { newVersion } from '#device/services/study/new-version.ts';
+import type { LogReader } from '#device/storage/log-reader.ts';
+import type { NamedImage, ReadMedium } from '#device/storage/named-images.ts';
+import type { ImportReply, ImportRequest } from '#device/workers/import-worker.ts';
+import { type PreviewPart, withParts } from '#device/workers/import/preview-parts.ts';
+import type { CardsPreview, PlanChoices, Previewed } from '#device/workers/import/preview.ts';
+import type { TableGuesses, TextChoices, TextError } from '#device/workers/import/text-cards.ts';
+import type { TextRequest } from '#device/workers/import/text-preview.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
 import type { WorkerFor } from '../ask-worker.ts';
 import type { ImportSource } from './import-source.ts';
@@ -92,7 +92,7 @@ async function previewOnThisThread(
   log: LogReader,
   { onProgress }: Reading,
 ): Promise<Preview> {
-  const reader = await import('#workers/import/text-preview.ts').catch(() => undefined);
+  const reader = await import('#device/workers/import/text-preview.ts').catch(() => undefined);
   if (!reader) return failed('noTextReader');
   try {
     return await reader.previewText(request, medium, log, pauses(onProgress));

@@ -2,10 +2,10 @@ import type { Deck, DeckCard } from '#content/compiled.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type OwnCard, partsOfText } from '#content/own-cards/own-card.ts';
 import { majorOf } from '#content/revision.ts';
-import { isWordingOutdated } from '#progress/writing/card-wording.ts';
-import { cardTextOf } from '#progress/decks/own-card-fields.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import type { WritingRow } from '#progress/writing/writing.ts';
+import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
+import { cardTextOf } from '#study/progress/decks/own-card-fields.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import type { WritingRow } from '#study/progress/writing/writing.ts';
 
 interface StoredOwnCard extends OwnCard {
   readonly writing: WritingRow;

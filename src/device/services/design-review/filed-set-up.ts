@@ -2,9 +2,9 @@
  * A set-up as a design review holds it: in the words that the search found on that day. So a review can be read and
  * exported without any model, and what somebody has signed off does not change with an update.
  */
-import { modelRevisions } from '#design/revisions.ts';
-import { unseenLossesOf } from '#design/unseen-losses.ts';
-import { fieldNamesOf, rivalsOf, textOf, type Texts, type WritingRow } from '#progress/writing/writing.ts';
+import { modelRevisions } from '#simulation/design/revisions.ts';
+import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
+import { fieldNamesOf, rivalsOf, textOf, type Texts, type WritingRow } from '#study/progress/writing/writing.ts';
 import { acceptedField, SET_UP_PREFIX, setUpField } from './review-fields.ts';
 import { withoutWithdrawnWords } from './withdrawn-words.ts';
 

@@ -2,7 +2,7 @@
 import { checksumOf } from '#base/checksum.ts';
 import { plainText } from '#content/text/markup.ts';
 import type { Question, Trap } from '#content/track.ts';
-import { fieldNamesOf, textOf, type WritingRow } from '#progress/writing/writing.ts';
+import { fieldNamesOf, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
 
 export const SET_UP_PREFIX = 'set-up:';
 

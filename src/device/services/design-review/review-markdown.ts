@@ -1,8 +1,8 @@
 /** A design review as Markdown, for a design document. Everything that comes from the log is treated as the learner's text. */
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
-import { rivalsOf, type WritingRow } from '#progress/writing/writing.ts';
-import { harmlessMarkdown, harmlessPhrase } from '#services/backup/harmless-markdown.ts';
+import { rivalsOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { harmlessMarkdown, harmlessPhrase } from '#device/services/backup/harmless-markdown.ts';
 import { retiredQuestionsOf, systemName } from './review-fields.ts';
 import {
   hostOf,

@@ -1,7 +1,7 @@
 /** The wording that a design review's screen and its export share. */
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
-import { UNSEEN_LOSSES } from '#design/unseen-losses.ts';
+import { UNSEEN_LOSSES } from '#simulation/design/unseen-losses.ts';
 import type { ReviewOption, ReviewSetUp } from './review-options.ts';
 import type { ReviewSummary, Risk, RiskKind } from './review-summary.ts';
 import { WITHDRAWN_ADVICE } from './withdrawn-words.ts';

@@ -1,4 +1,4 @@
-import { designReplies, type DesignReply, type DesignRequest } from '#design/replies.ts';
+import { designReplies, type DesignReply, type DesignRequest } from '#simulation/design/replies.ts';
 import { askWorker, type WorkerFor } from '../ask-worker.ts';
 
 type DesignWorker = WorkerFor<DesignRequest, DesignReply>;

@@ -1,6 +1,6 @@
 /** The parts of the device service that are seldom needed. */
 import type { StorageState } from './device-service.ts';
-import { fetchReceivedFile } from '#services/backup/received-file.ts';
+import { fetchReceivedFile } from '#device/services/backup/received-file.ts';
 
 export async function storageState(): Promise<StorageState> {
   const [estimate, isPersisted] = await Promise.all([

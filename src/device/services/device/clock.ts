@@ -1,4 +1,4 @@
-import type { Instant } from '#scheduling/study-day.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
 
 export interface Clock {
   readonly now: () => Instant;

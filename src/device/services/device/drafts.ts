@@ -3,7 +3,7 @@
  * learner saves or discards it. Drafts are in `localStorage`, because a write there is finished before the page can be
  * closed. Every change gets a key of its own and removes the one before, so two tabs never overwrite each other's text.
  */
-import { newToken } from '#storage/new-token.ts';
+import { newToken } from '#device/storage/new-token.ts';
 import { keepText, keptText } from './kept-text.ts';
 import { storageName } from './storage-names.ts';
 

@@ -1,5 +1,5 @@
 /** Keeps what the first paint needs in `localStorage`, where `public/boot.js` reads it before anything else runs. */
-import type { Settings } from '#progress/log/settings.ts';
+import type { Settings } from '#study/progress/log/settings.ts';
 import { keepText, keptText } from './kept-text.ts';
 
 /**

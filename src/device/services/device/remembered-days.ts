@@ -2,7 +2,7 @@
  * Keeps what Today will show on the coming days in `localStorage`, from where `public/boot.js` puts it into the first
  * paint. It is true only for the log that it was made from, so every change of the log has to forget it.
  */
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { keepText, keptText } from './kept-text.ts';
 
 /** The HTML for each element of Today that has the attribute `data-remembered`. */

@@ -1,4 +1,4 @@
-import { dayStartMs, studyDayOf } from '#scheduling/study-day.ts';
+import { dayStartMs, studyDayOf } from '#study/scheduling/study-day.ts';
 import { systemClock } from './clock.ts';
 
 /** Timers stand still while a device sleeps, and the clock or the time zone can be changed, so one timer is not enough. */

@@ -1,8 +1,8 @@
 /** Lets the images of cards travel with a file. A file that needs none stays the plain text that it always was. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { storageErrorOf } from '#storage/errors.ts';
-import type { ArchiveError, ImageArchive } from '#storage/image-archive.ts';
-import type { StorageError } from '#storage/progress-store.ts';
+import { storageErrorOf } from '#device/storage/errors.ts';
+import type { ArchiveError, ImageArchive } from '#device/storage/image-archive.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { CardImage, ImageError, ImageStore } from './image-service.ts';
 
 export type { ArchiveError, ImageArchive };
@@ -38,7 +38,7 @@ export async function fileWithImages(
       yield image.value;
     }
   }
-  const { writeImageArchive } = await import('#storage/image-archive.ts');
+  const { writeImageArchive } = await import('#device/storage/image-archive.ts');
   try {
     const content = await writeImageArchive(read(), name, text);
     return error
@@ -57,7 +57,7 @@ export async function archiveIn(file: Blob, textName: RegExp): Promise<Result<Im
     .text()
     .catch(() => '');
   if (start !== 'PK\u0003\u0004') return ok(undefined);
-  return (await import('#storage/image-archive.ts')).openImageArchive(file, textName);
+  return (await import('#device/storage/image-archive.ts')).openImageArchive(file, textName);
 }
 
 export interface StoredImages {

@@ -1,2 +1,2 @@
-export type { CardImage, ImageFileError } from '#storage/image-file.ts';
-export type { ImageError, ImageStore } from '#storage/image-store.ts';
+export type { CardImage, ImageFileError } from '#device/storage/image-file.ts';
+export type { ImageError, ImageStore } from '#device/storage/image-store.ts';

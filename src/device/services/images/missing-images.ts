@@ -1,6 +1,6 @@
-import { imagesNamedBy } from '#progress/decks/images-in-use.ts';
-import { isPresent } from '#progress/writing/writing.ts';
-import type { Services } from '#services/services.ts';
+import { imagesNamedBy } from '#study/progress/decks/images-in-use.ts';
+import { isPresent } from '#study/progress/writing/writing.ts';
+import type { Services } from '#device/services/services.ts';
 
 /** How many pictures the learner's cards show that this device does not have, or 0 if its storage cannot be read. */
 export async function countMissingImages({ images, progress }: Pick<Services, 'images' | 'progress'>): Promise<number> {

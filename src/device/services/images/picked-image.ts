@@ -1,7 +1,7 @@
 /** Makes an image for a card out of what the learner has chosen, pasted or photographed. */
 import { failed, type Result } from '#base/result.ts';
 import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
-import { type CardImage, type ImageFileError, imageOf } from '#storage/image-file.ts';
+import { type CardImage, type ImageFileError, imageOf } from '#device/storage/image-file.ts';
 import { imageUrlOf } from './image-url.ts';
 
 /** Larger than any photo of a phone, and small enough to be read into its memory. */

@@ -1,10 +1,10 @@
 import { ok, type Result } from '#base/result.ts';
 import { imageIdsIn } from '#content/own-cards/card-images.ts';
-import { imagesNamedBy } from '#progress/decks/images-in-use.ts';
-import { isPresent } from '#progress/writing/writing.ts';
-import { textOfDrafts } from '#services/device/drafts.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { interruptibly } from '#storage/interruptible.ts';
+import { imagesNamedBy } from '#study/progress/decks/images-in-use.ts';
+import { isPresent } from '#study/progress/writing/writing.ts';
+import { textOfDrafts } from '#device/services/device/drafts.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { interruptibly } from '#device/storage/interruptible.ts';
 import type { Services } from '../services.ts';
 import type { ImageError } from './image-service.ts';
 

@@ -2,18 +2,18 @@
  * Turns an answer into the event that also grades its card. The due day depends on the card's memory, so this happens
  * only when the answer is written to the log.
  */
-import { checkOutcome } from '#assessment/check-result.ts';
-import type { Confidence } from '#assessment/response.ts';
+import { checkOutcome } from '#study/assessment/check-result.ts';
+import type { Confidence } from '#study/assessment/response.ts';
 import { ok, type Result } from '#base/result.ts';
 import { majorOf } from '#content/revision.ts';
-import type { EventBody, GradeOutcome } from '#progress/log/event.ts';
-import { memoryDigest } from '#scheduling/card-schedule.ts';
-import { dueOn } from '#scheduling/next-day.ts';
-import type { Instant } from '#scheduling/study-day.ts';
-import { cardGraded, memoryOf, previewGrades, type GradePreview } from '#services/study/grading.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
+import type { EventBody, GradeOutcome } from '#study/progress/log/event.ts';
+import { memoryDigest } from '#study/scheduling/card-schedule.ts';
+import { dueOn } from '#study/scheduling/next-day.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import { cardGraded, memoryOf, previewGrades, type GradePreview } from '#device/services/study/grading.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '../services.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { JournalEntry } from './journal.ts';
 import { isUnscheduled, type UnscheduledAnswer } from './pending-event.ts';
 

@@ -4,7 +4,7 @@
  * there is finished before the page can be closed. Every entry has its own key, so that tabs cannot overwrite each
  * other's entries.
  */
-import type { Instant } from '#scheduling/study-day.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
 import type { PendingEvent } from './pending-event.ts';
 
 export interface JournalEntry extends Instant {

@@ -1,5 +1,5 @@
-import type { EventBody } from '#progress/log/event.ts';
-import type { Grade } from '#scheduling/memory.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
 
 type Body<Kind extends EventBody['kind']> = Extract<EventBody, { readonly kind: Kind }>;
 

@@ -1,9 +1,9 @@
-import type { SearchProgress } from '#simulator/search.ts';
-import type { ProofAnswer, ProofQuestion, PathAnswer, PathQuestion } from '#workers/puzzle-proof.ts';
-import type { SearchAnswer, SearchQuestion } from '#workers/protocol-search.ts';
+import type { SearchProgress } from '#simulation/simulator/search.ts';
+import type { ProofAnswer, ProofQuestion, PathAnswer, PathQuestion } from '#device/workers/puzzle-proof.ts';
+import type { SearchAnswer, SearchQuestion } from '#device/workers/protocol-search.ts';
 
-export type { ProofQuestion, PathQuestion } from '#workers/puzzle-proof.ts';
-export type { SearchQuestion } from '#workers/protocol-search.ts';
+export type { ProofQuestion, PathQuestion } from '#device/workers/puzzle-proof.ts';
+export type { SearchQuestion } from '#device/workers/protocol-search.ts';
 
 /** The caller has aborted the search. */
 interface Stopped {

@@ -1,4 +1,4 @@
-import type { WorkerAnswer, WorkerQuestion, SearchReply } from '#workers/protocol-search.ts';
+import type { WorkerAnswer, WorkerQuestion, SearchReply } from '#device/workers/protocol-search.ts';
 import { askWorker, type WorkerFor } from '../ask-worker.ts';
 import type {
   ProofOutcome,
@@ -52,7 +52,7 @@ async function answerTo(question: WorkerQuestion, options: SearchOptions, start:
 }
 
 async function searchOnThisThread(question: WorkerQuestion, { onProgress, signal }: SearchOptions): Promise<Outcome> {
-  const { answering } = await import('#workers/protocol-search.ts');
+  const { answering } = await import('#device/workers/protocol-search.ts');
   const steps = answering(question, WORLDS_PER_SLICE);
   for (let slice = 1; ; slice++) {
     if (signal.aborted) return { kind: 'stopped' };

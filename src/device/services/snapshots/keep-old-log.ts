@@ -1,8 +1,8 @@
-import { inOrder } from '#progress/log/order.ts';
-import { eventsAtAnyVersion, readAnyVersion } from '#storage/any-version.ts';
-import { writeBackup } from '#storage/backup-text.ts';
-import { systemClock } from '#services/device/clock.ts';
-import { storageName } from '#services/device/storage-names.ts';
+import { inOrder } from '#study/progress/log/order.ts';
+import { eventsAtAnyVersion, readAnyVersion } from '#device/storage/any-version.ts';
+import { writeBackup } from '#device/storage/backup-text.ts';
+import { systemClock } from '#device/services/device/clock.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
 import { keepSnapshot } from './keep-snapshot.ts';
 import { openSnapshotCache } from './snapshot-cache.ts';
 

@@ -2,8 +2,8 @@
  * Keeps copies of the log in a cache, so that they survive whatever happens to the database. Everything that a list of
  * copies shows is in the address of each copy, so that none has to be decompressed for the list.
  */
-import { storageName } from '#services/device/storage-names.ts';
-import { gunzip, gzip } from '#storage/gzip.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import { gunzip, gzip } from '#device/storage/gzip.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The part of a `Cache` that copies need. */

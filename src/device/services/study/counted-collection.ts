@@ -2,9 +2,9 @@
  * Hands the collection that Today has counted on to the review, so that the first card does not wait for the same work
  * again. The collection is dropped at the first change of the log, in this tab or another, and when its day is over.
  */
-import type { Collection } from '#planner/collection.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import type { Services } from '#services/services.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import type { Services } from '#device/services/services.ts';
 
 interface Counting {
   readonly stop: () => void;

@@ -1,13 +1,19 @@
 /** Computes the due days that the grade buttons show, and makes the event that stores the chosen one. */
 import type { Result } from '#base/result.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import { reviewDayOf, type Rhythm } from '#planner/rhythm.ts';
-import { type CardMemory, dueDay, elapsedDays, leastDaysAfterGood, memoryDigest } from '#scheduling/card-schedule.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { grades, type Grade } from '#scheduling/memory.ts';
-import { correctedRetention } from '#scheduling/own-forgetting.ts';
-import { describeDue, studyDayOf, type Instant, type StudyDay } from '#scheduling/study-day.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { reviewDayOf, type Rhythm } from '#study/planner/rhythm.ts';
+import {
+  type CardMemory,
+  dueDay,
+  elapsedDays,
+  leastDaysAfterGood,
+  memoryDigest,
+} from '#study/scheduling/card-schedule.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { grades, type Grade } from '#study/scheduling/memory.ts';
+import { correctedRetention } from '#study/scheduling/own-forgetting.ts';
+import { describeDue, studyDayOf, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
 import type { StorageError } from './progress-service.ts';
 import type { Services } from '../services.ts';
 import { readSettings } from './settings.ts';

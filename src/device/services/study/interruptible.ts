@@ -1,2 +1,2 @@
 /** Screens can't import storage, so they get these from here. */
-export { interruptibly, isInterrupted } from '#storage/interruptible.ts';
+export { interruptibly, isInterrupted } from '#device/storage/interruptible.ts';

@@ -1,5 +1,5 @@
 import { failed, type Result } from '#base/result.ts';
-import type { ProgressStore, StorageError } from '#storage/progress-store.ts';
+import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 
 /**
  * A store whose code is loaded when it is first used. Every call waits for the code, and a listener that subscribes

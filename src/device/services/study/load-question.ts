@@ -1,9 +1,9 @@
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { drillHead, parseDrillId } from '#assessment/drill-head.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { loadDrills } from '#services/content/load-drills.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { drillHead, parseDrillId } from '#study/assessment/drill-head.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { loadDrills } from '#device/services/content/load-drills.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 
 /** Finds a question or a drill by its id. It is `undefined` if it has left the course or is not on this device. */
 export async function loadQuestion(content: ContentService, module: string, id: string): Promise<Item | undefined> {

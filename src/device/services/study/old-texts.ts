@@ -1,10 +1,10 @@
 /** Older apps kept written answers and lab set-ups outside the log, where no backup found them. */
 import { checksumOf } from '#base/checksum.ts';
-import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import type { WritingKind } from '#progress/writing/writing.ts';
-import { keepText, keptText } from '#services/device/kept-text.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import { deleteOldSetUps, oldSetUps } from '#storage/old-lab-database.ts';
+import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import type { WritingKind } from '#study/progress/writing/writing.ts';
+import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import { deleteOldSetUps, oldSetUps } from '#device/storage/old-lab-database.ts';
 import type { Services } from '../services.ts';
 
 /** Moves them into the log. They leave their old place only once the log has them, so this can be tried again. */

@@ -1,7 +1,7 @@
 import { ok, type Result } from '#base/result.ts';
-import { type Collection, type StudyRows, collectionOf } from '#planner/collection.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import type { Services } from '#services/services.ts';
+import { type Collection, type StudyRows, collectionOf } from '#study/planner/collection.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import type { Services } from '#device/services/services.ts';
 import type { StorageError } from './progress-service.ts';
 import { readStanding } from './read-standing.ts';
 import { readSettings } from './settings.ts';

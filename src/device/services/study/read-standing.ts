@@ -1,6 +1,6 @@
 import { ok, type Result } from '#base/result.ts';
-import { standingOf, type Standing } from '#progress/course/standing.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { standingOf, type Standing } from '#study/progress/course/standing.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Services } from '../services.ts';
 import type { StorageError } from './progress-service.ts';
 

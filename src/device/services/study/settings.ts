@@ -1,5 +1,5 @@
-import type { SettingsRow } from '#progress/projections/rows.ts';
-import { defaultSettings } from '#progress/log/settings.ts';
+import type { SettingsRow } from '#study/progress/projections/rows.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
 import type { ProgressStore } from './progress-service.ts';
 
 /** The learner's settings, with the default for each one that was never changed or cannot be read. */

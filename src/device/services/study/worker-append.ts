@@ -1,7 +1,7 @@
 import { ok } from '#base/result.ts';
-import type { EventBody, ProgressEvent } from '#progress/log/event.ts';
-import type { ProgressStore } from '#storage/progress-store.ts';
-import type { AppendReply, AppendRequest, LogNames } from '#workers/log-worker.ts';
+import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
+import type { AppendReply, AppendRequest, LogNames } from '#device/workers/log-worker.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
 import type { WorkerFor } from '../ask-worker.ts';
 

@@ -1,6 +1,6 @@
-import type { LogEvent } from '#progress/log/event.ts';
-import type { Replayed } from '#progress/projections/replay.ts';
-import type { RebuildReply, RebuildRequest } from '#workers/log-replay.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import type { Replayed } from '#study/progress/projections/replay.ts';
+import type { RebuildReply, RebuildRequest } from '#device/workers/log-replay.ts';
 import { askWorker, type WorkerFor } from '../ask-worker.ts';
 
 export type ReplayWorker = WorkerFor<RebuildRequest, RebuildReply>;

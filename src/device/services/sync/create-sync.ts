@@ -1,12 +1,12 @@
 /** Decides when a sync runs, and keeps its outcome. The sync itself happens in a worker. */
 import { signal } from '@preact/signals';
 import { failed, ok, type Result } from '#base/result.ts';
-import { DAY_MS } from '#scheduling/study-day.ts';
-import type { Services } from '#services/services.ts';
-import type { StoredKnownFiles } from '#sync/known-files.ts';
-import type { SyncProgress, SyncReport } from '#sync/sync-parts.ts';
-import type { Tested } from '#sync/test-connection.ts';
-import type { SyncRequest } from '#workers/sync-worker.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
+import type { Services } from '#device/services/services.ts';
+import type { StoredKnownFiles } from '#device/sync/known-files.ts';
+import type { SyncProgress, SyncReport } from '#device/sync/sync-parts.ts';
+import type { Tested } from '#device/sync/test-connection.ts';
+import type { SyncRequest } from '#device/workers/sync-worker.ts';
 import { codeOf, readCode } from './pairing-code.ts';
 import type { SyncFailure, SyncProblem, SyncService, SyncState, SyncStatus } from './sync-service.ts';
 import { pauseAfter, repeats, timeToWait } from './sync-pauses.ts';

@@ -1,12 +1,12 @@
 /** Connects sync to the browser: its worker, the lock between tabs, and the moments at which it runs by itself. */
 import { failed } from '#base/result.ts';
-import { keepText, keptText } from '#services/device/kept-text.ts';
-import { forgetDays } from '#services/device/remembered-days.ts';
-import { storageName } from '#services/device/storage-names.ts';
-import { whenIdle } from '#services/device/when-idle.ts';
-import { browserDependencies } from '#storage/browser-dependencies.ts';
-import { openKnownFiles } from '#sync/known-files.ts';
-import type { SyncReply, SyncRequest, SyncResult } from '#workers/sync-worker.ts';
+import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import { forgetDays } from '#device/services/device/remembered-days.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
+import { whenIdle } from '#device/services/device/when-idle.ts';
+import { browserDependencies } from '#device/storage/browser-dependencies.ts';
+import { openKnownFiles } from '#device/sync/known-files.ts';
+import type { SyncReply, SyncRequest, SyncResult } from '#device/workers/sync-worker.ts';
 import { askWorker, type WorkerFor } from '../ask-worker.ts';
 import { createSync, type RunTask, type SyncDependencies } from './create-sync.ts';
 import type { SyncService } from './sync-service.ts';

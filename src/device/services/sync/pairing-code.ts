@@ -1,8 +1,8 @@
 /** The code that a second device joins with, and that brings everything back after a loss. It is a password. */
 import { checksumOf } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import { fromBase64, toBase64 } from '#sync/base64.ts';
-import type { Pairing, RemoteAccess } from '#sync/pairing.ts';
+import { fromBase64, toBase64 } from '#device/sync/base64.ts';
+import type { Pairing, RemoteAccess } from '#device/sync/pairing.ts';
 import { errorsOf } from './access-fields.ts';
 
 /**

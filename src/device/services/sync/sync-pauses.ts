@@ -1,5 +1,5 @@
 /** How long sync pauses after it has failed. No failure ends it for good. */
-import { DAY_MS } from '#scheduling/study-day.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
 import type { SyncFailure, SyncProblem } from './sync-service.ts';
 import { isPassing, isUnconfirmed, needsNewToken } from './sync-status.ts';
 

@@ -1,5 +1,5 @@
-import { keepText, keptText } from '#services/device/kept-text.ts';
-import { storageName } from '#services/device/storage-names.ts';
+import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import { storageName } from '#device/services/device/storage-names.ts';
 
 /**
  * If a chunk is missing because the version of this page is gone, reloads the page once, so that the page and its

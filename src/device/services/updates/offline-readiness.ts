@@ -1,5 +1,5 @@
 /** Finds out whether the app would work without a network, and has the service worker fetch the files that were lost. */
-import { href } from '#services/device/navigation-service.ts';
+import { href } from '#device/services/device/navigation-service.ts';
 import { askServiceWorker } from './ask-service-worker.ts';
 
 /** `incomplete` means that the missing files could not be downloaded, and `no-worker` that the app is not installed yet. */

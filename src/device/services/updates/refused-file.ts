@@ -1,4 +1,4 @@
-import { href } from '#services/device/navigation-service.ts';
+import { href } from '#device/services/device/navigation-service.ts';
 
 /** One or two failures are normal while a new version is being deployed. */
 const FAILURES_IN_A_ROW = 3;

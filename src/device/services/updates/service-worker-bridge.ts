@@ -1,7 +1,7 @@
 /** Registers the service worker, and learns from it when a newer version of the app is ready. */
-import type { Clock } from '#services/device/clock.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { whenIdle } from '#services/device/when-idle.ts';
+import type { Clock } from '#device/services/device/clock.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { whenIdle } from '#device/services/device/when-idle.ts';
 import { askServiceWorker } from './ask-service-worker.ts';
 import { startScript } from './chunk-reload.ts';
 import { offlineError } from './offline-error.ts';

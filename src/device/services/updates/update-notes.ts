@@ -3,10 +3,10 @@
  * app's version, because an author can publish new content without a new app, and reword a note without repeating it.
  */
 import type { UpdateNote } from '#content/track.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { keepText, keptText } from '#services/device/kept-text.ts';
-import { ALL_UPDATE_NOTES } from '#services/device/skip-update-notes.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import { ALL_UPDATE_NOTES } from '#device/services/device/skip-update-notes.ts';
 import { unseenUpdateNotes } from './unseen-update-notes.ts';
 
 /** If nothing is stored, the learner comes from 1.7.0 or earlier, so every note is new to them. */

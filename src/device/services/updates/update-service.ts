@@ -5,8 +5,8 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
 import { forgetChunkReload } from './chunk-reload.ts';
 import { offlineError } from './offline-error.ts';
-import type { Clock } from '#services/device/clock.ts';
-import { whenIdle } from '#services/device/when-idle.ts';
+import type { Clock } from '#device/services/device/clock.ts';
+import { whenIdle } from '#device/services/device/when-idle.ts';
 
 export interface UpdateService {
   /** Whether a newer version is on this device, ready to be used. */

@@ -4,11 +4,11 @@
  */
 import { checksumOf } from '#base/checksum.ts';
 import { groupedBy } from '#base/grouped-by.ts';
-import type { IncomingCard } from '#card-files/file-card.ts';
+import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { guidPrefix } from '#content/own-cards/own-card-id.ts';
-import { cardTextOf } from '#progress/decks/own-card-fields.ts';
-import type { ImportsRow } from '#progress/projections/rows.ts';
-import type { WritingRow } from '#progress/writing/writing.ts';
+import { cardTextOf } from '#study/progress/decks/own-card-fields.ts';
+import type { ImportsRow } from '#study/progress/projections/rows.ts';
+import type { WritingRow } from '#study/progress/writing/writing.ts';
 
 export interface FileRow {
   /** Its place among the incoming cards. */

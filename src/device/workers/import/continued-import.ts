@@ -1,5 +1,5 @@
 /** Guesses which of the learner's imports a file is a newer version of. */
-import { type Import, nameInLabel, PASTED } from '#progress/decks/imports.ts';
+import { type Import, nameInLabel, PASTED } from '#study/progress/decks/imports.ts';
 import type { Matching } from './match-cards.ts';
 
 export interface Guess {

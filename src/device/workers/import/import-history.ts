@@ -4,10 +4,10 @@
  */
 import { checksumOf } from '#base/checksum.ts';
 import { guidPrefix } from '#content/own-cards/own-card-id.ts';
-import type { EventOf, ImportedRow, LogEvent, WritingEdit } from '#progress/log/event.ts';
-import { undoVersionOf } from '#progress/decks/imports.ts';
-import { isKnown } from '#progress/projections/subjects.ts';
-import { IMPORT_FIELD, type Texts } from '#progress/writing/writing.ts';
+import type { EventOf, ImportedRow, LogEvent, WritingEdit } from '#study/progress/log/event.ts';
+import { undoVersionOf } from '#study/progress/decks/imports.ts';
+import { isKnown } from '#study/progress/projections/subjects.ts';
+import { IMPORT_FIELD, type Texts } from '#study/progress/writing/writing.ts';
 
 /** The fields that a file and the learner can both change. The tags are merged one by one, and the markup follows the sides. */
 export const mergedFields = ['prompt', 'answer', 'reversed', 'concept'] as const;

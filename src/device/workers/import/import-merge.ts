@@ -3,9 +3,9 @@ import { checksumOf } from '#base/checksum.ts';
 import { clozeNumbers } from '#content/own-cards/clozes.ts';
 import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import type { ImportedRow } from '#progress/log/event.ts';
-import { tagsIn } from '#progress/decks/own-card-fields.ts';
-import { MARKUP_FIELD, type Texts } from '#progress/writing/writing.ts';
+import type { ImportedRow } from '#study/progress/log/event.ts';
+import { tagsIn } from '#study/progress/decks/own-card-fields.ts';
+import { MARKUP_FIELD, type Texts } from '#study/progress/writing/writing.ts';
 import { mergedFields, SIDES } from './import-history.ts';
 
 interface Versions {

@@ -1,10 +1,10 @@
 /** Decides which schedules an import writes. As with texts, only what has changed since the last import is news. */
-import type { PartSchedule } from '#card-files/file-card.ts';
+import type { PartSchedule } from '#study/card-files/file-card.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
-import type { ImportedSchedule, LogEvent } from '#progress/log/event.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import { isKnown } from '#progress/projections/subjects.ts';
-import type { ImportedMemory } from '#scheduling/imported-memory.ts';
+import type { ImportedSchedule, LogEvent } from '#study/progress/log/event.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { isKnown } from '#study/progress/projections/subjects.ts';
+import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
 
 export interface PlannedSchedule {
   readonly after: ImportedSchedule;

@@ -1,5 +1,5 @@
 /** A schedule belongs to the number of a gap, so a changed text is numbered to keep each schedule with its answer. */
-import type { IncomingCard } from '#card-files/file-card.ts';
+import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { type ClozeNode, clozeNumbers, filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import { answerOf } from './as-written.ts';
 import { isMisreadingOf } from './misread.ts';

@@ -1,5 +1,5 @@
 /** A newer file is often chosen without its pictures, which must not take them from the cards that have them. */
-import type { IncomingCard } from '#card-files/file-card.ts';
+import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { imageIdsIn } from '#content/own-cards/card-images.ts';
 import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
 import type { Side, Sides } from './import-history.ts';

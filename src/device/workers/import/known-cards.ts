@@ -1,10 +1,10 @@
 /** Reads what the device knows about the learner's own cards, for the plan of an import. */
 import { ok, type Result } from '#base/result.ts';
-import { noImports, undoVersionOf } from '#progress/decks/imports.ts';
-import type { ImportsRow } from '#progress/projections/rows.ts';
-import { IMPORT_FIELD, isDeleted, isPresent, type WritingRow } from '#progress/writing/writing.ts';
-import type { LogReader } from '#storage/log-reader.ts';
-import type { StorageError } from '#storage/progress-store.ts';
+import { noImports, undoVersionOf } from '#study/progress/decks/imports.ts';
+import type { ImportsRow } from '#study/progress/projections/rows.ts';
+import { IMPORT_FIELD, isDeleted, isPresent, type WritingRow } from '#study/progress/writing/writing.ts';
+import type { LogReader } from '#device/storage/log-reader.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { historiesOf } from './import-history.ts';
 import { importedSchedulesIn } from './import-schedules.ts';
 import type { Known } from './plan-text.ts';

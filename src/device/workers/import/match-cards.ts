@@ -4,10 +4,10 @@
  * that several decks use.
  */
 import { groupedBy } from '#base/grouped-by.ts';
-import type { Pause } from '#card-files/limits.ts';
+import type { Pause } from '#study/card-files/limits.ts';
 import { imageIdsIn } from '#content/own-cards/card-images.ts';
-import { labelOn } from '#progress/decks/imports.ts';
-import type { ImportsRow } from '#progress/projections/rows.ts';
+import { labelOn } from '#study/progress/decks/imports.ts';
+import type { ImportsRow } from '#study/progress/projections/rows.ts';
 import { answerOf, questionOf, wholeOf, wholeWithoutPicturesOf, withoutNumber, type Written } from './as-written.ts';
 import {
   collidingKeyOf,

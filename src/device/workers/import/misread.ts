@@ -1,5 +1,5 @@
 /** Recognises what releases up to 1.1.0 made of a card whose signs they dropped, or which they cut short. */
-import { withoutOverlines } from '#card-files/html-drawn.ts';
+import { withoutOverlines } from '#study/card-files/html-drawn.ts';
 import type { Written } from './as-written.ts';
 
 /** Those releases took some of these signs for marks or labels, and escaped fewer signs. */

@@ -1,5 +1,5 @@
 /** Pairs the cards that have left a file with those that are new in it, in a time that grows with their number. */
-import type { Pause } from '#card-files/limits.ts';
+import type { Pause } from '#study/card-files/limits.ts';
 import { likenessOf, type Wording } from './rewording.ts';
 
 export interface CardPairing {

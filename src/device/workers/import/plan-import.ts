@@ -1,11 +1,11 @@
 /** Works out what an import would do to each of the learner's cards. It reads no files and writes nothing. */
 import { checksumOf } from '#base/checksum.ts';
 import { ok, type Result } from '#base/result.ts';
-import type { IncomingCard } from '#card-files/file-card.ts';
-import type { Pause } from '#card-files/limits.ts';
+import type { IncomingCard } from '#study/card-files/file-card.ts';
+import type { Pause } from '#study/card-files/limits.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type CardText, partsOfText } from '#content/own-cards/own-card.ts';
-import { deckNameOf, storedNameOf, suggestedNameOf } from '#progress/decks/deck-naming.ts';
+import { deckNameOf, storedNameOf, suggestedNameOf } from '#study/progress/decks/deck-naming.ts';
 import {
   currentNamesOf,
   type Import,
@@ -15,12 +15,12 @@ import {
   labelOn,
   nameInLabel,
   PASTED,
-} from '#progress/decks/imports.ts';
-import { cardTextOf } from '#progress/decks/own-card-fields.ts';
-import { isPresent } from '#progress/writing/writing.ts';
-import type { Instant } from '#scheduling/study-day.ts';
-import type { LogReader } from '#storage/log-reader.ts';
-import type { StorageError } from '#storage/progress-store.ts';
+} from '#study/progress/decks/imports.ts';
+import { cardTextOf } from '#study/progress/decks/own-card-fields.ts';
+import { isPresent } from '#study/progress/writing/writing.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import type { LogReader } from '#device/storage/log-reader.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { rowsOfFile, withKnownBacks } from './card-keys.ts';
 import { type Guess, guessContinued } from './continued-import.ts';
 import { lastRowOf } from './import-history.ts';

@@ -1,13 +1,13 @@
 /** Works out what an import would do to one text. */
-import type { IncomingCard } from '#card-files/file-card.ts';
+import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { cardLengthOf, LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { guidPrefix } from '#content/own-cards/own-card-id.ts';
 import { type CardText, partsOfPrompt, partsOfText } from '#content/own-cards/own-card.ts';
-import type { ImportedRow, WritingEdit } from '#progress/log/event.ts';
-import { LONGEST_EVENT_CHARACTERS, LONGEST_OWN_WORDS_CHARACTERS } from '#progress/log/limits.ts';
-import { cardFields, cardTextOf } from '#progress/decks/own-card-fields.ts';
-import { editOf, revivalOf } from '#progress/writing/writing-edits.ts';
-import { IMPORT_FIELD, isDeleted, type Texts, type WritingRow } from '#progress/writing/writing.ts';
+import type { ImportedRow, WritingEdit } from '#study/progress/log/event.ts';
+import { LONGEST_EVENT_CHARACTERS, LONGEST_OWN_WORDS_CHARACTERS } from '#study/progress/log/limits.ts';
+import { cardFields, cardTextOf } from '#study/progress/decks/own-card-fields.ts';
+import { editOf, revivalOf } from '#study/progress/writing/writing-edits.ts';
+import { IMPORT_FIELD, isDeleted, type Texts, type WritingRow } from '#study/progress/writing/writing.ts';
 import type { Written } from './as-written.ts';
 import type { KeyedCard } from './card-keys.ts';
 import { importedRowOf, lastRowOf, lastSidesOf, SIDES, type TextHistory } from './import-history.ts';

@@ -1,6 +1,6 @@
 /** A worker sends the long lists of a preview in parts, because receiving them at once would delay a frame of the page. */
 import { ok } from '#base/result.ts';
-import type { Remark } from '#card-files/remark.ts';
+import type { Remark } from '#study/card-files/remark.ts';
 import type { PlannedText } from './plan-text.ts';
 import type { Previewed } from './preview.ts';
 

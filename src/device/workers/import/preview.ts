@@ -1,13 +1,13 @@
 /** Works out what importing the cards of a source would do, with the learner's choices. It writes nothing. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { FileCard } from '#card-files/file-card.ts';
-import { MOST_CARDS, type Pause } from '#card-files/limits.ts';
-import type { Remark } from '#card-files/remark.ts';
-import type { Row } from '#card-files/rows.ts';
-import { EDITED_TAG } from '#card-files/shared-file.ts';
-import type { LogReader } from '#storage/log-reader.ts';
-import type { StorageError } from '#storage/progress-store.ts';
-import type { PackageDeck } from '#workers/package/read-package.ts';
+import type { FileCard } from '#study/card-files/file-card.ts';
+import { MOST_CARDS, type Pause } from '#study/card-files/limits.ts';
+import type { Remark } from '#study/card-files/remark.ts';
+import type { Row } from '#study/card-files/rows.ts';
+import { EDITED_TAG } from '#study/card-files/shared-file.ts';
+import type { LogReader } from '#device/storage/log-reader.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
+import type { PackageDeck } from '#device/workers/package/read-package.ts';
 import { type ImportPlan, type ImportStamp, planImport } from './plan-import.ts';
 import { changesSides } from './planned-changes.ts';
 import type { TextCards } from './text-cards.ts';

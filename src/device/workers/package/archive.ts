@@ -1,7 +1,7 @@
 /** Reads single entries of an Anki package straight from its file, so that the package never sits in memory. */
 import { BlobReader, configure, type FileEntry, ZipReader } from '@zip.js/zip.js/lib/zip-core-native.js';
 import { Decompress } from 'fzstd';
-import { LARGEST_COLLECTION_BYTES } from '#card-files/limits.ts';
+import { LARGEST_COLLECTION_BYTES } from '#study/card-files/limits.ts';
 import { bytesIn, fieldsOf, numberIn, textIn } from './protobuf.ts';
 
 configure({ useWebWorkers: false });

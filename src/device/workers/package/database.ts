@@ -1,7 +1,7 @@
 /** Reads the SQLite database of a package, in Anki's schema 11 or 18. */
 import initSqlite, { type Database, type SqlValue } from '@sqlite.org/sqlite-wasm';
-import type { AnkiCard, Collection, Note, NoteType } from '#card-files/anki/collection.ts';
-import { DAY_MS, type Instant } from '#scheduling/study-day.ts';
+import type { AnkiCard, Collection, Note, NoteType } from '#study/card-files/anki/collection.ts';
+import { DAY_MS, type Instant } from '#study/scheduling/study-day.ts';
 import { Refusal } from './archive.ts';
 import { fieldsOf, numberIn, textIn } from './protobuf.ts';
 

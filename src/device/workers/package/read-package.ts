@@ -1,12 +1,12 @@
 /** Reads the cards of an Anki package. The pictures are only hashed here, and read again when they are stored. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { cardsOfNote } from '#card-files/anki/note-cards.ts';
-import { commonDeckName } from '#card-files/declared-name.ts';
-import type { FileCard, FileCards } from '#card-files/file-card.ts';
-import { LARGEST_PACKAGE_BYTES, MOST_CARDS } from '#card-files/limits.ts';
-import { condensed, type Remark } from '#card-files/remark.ts';
-import type { Instant } from '#scheduling/study-day.ts';
-import { imageFinder, type NamedImage } from '#storage/named-images.ts';
+import { cardsOfNote } from '#study/card-files/anki/note-cards.ts';
+import { commonDeckName } from '#study/card-files/declared-name.ts';
+import type { FileCard, FileCards } from '#study/card-files/file-card.ts';
+import { LARGEST_PACKAGE_BYTES, MOST_CARDS } from '#study/card-files/limits.ts';
+import { condensed, type Remark } from '#study/card-files/remark.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import { imageFinder, type NamedImage } from '#device/storage/named-images.ts';
 import { openArchive, type PackageError, Refusal } from './archive.ts';
 import { type OpenCollection, openCollection } from './database.ts';
 

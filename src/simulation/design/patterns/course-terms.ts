@@ -1,5 +1,5 @@
 /** Puzzles and figures quote the protocols' own wording, so a design run translates it instead of changing it there. */
-import type { BoardState } from '#simulator/board.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
 
 const terms: Readonly<Record<string, string>> = {
   'answer owed': 'not yet responded',

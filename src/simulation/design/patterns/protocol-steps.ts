@@ -3,16 +3,16 @@
  * something at work, says which of them are faults, and may join several into one step.
  */
 import { assert } from '#base/assert.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { createKeys } from '#simulator/keys.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import { moveSentence } from '#simulator/sentence.ts';
-import { boardOf, type BoardMessage, type BoardState } from '#simulator/board.ts';
-import type { Budget, Packet, RunConfig, World } from '#simulator/world.ts';
-import type { FaultKind } from '#design/faults.ts';
-import type { DesignSystem } from '#design/model.ts';
-import { mark, when, type StepEvent } from '#design/step-events.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { createKeys } from '#simulation/simulator/keys.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import { moveSentence } from '#simulation/simulator/sentence.ts';
+import { boardOf, type BoardMessage, type BoardState } from '#simulation/simulator/board.ts';
+import type { Budget, Packet, RunConfig, World } from '#simulation/simulator/world.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { DesignSystem } from '#simulation/design/model.ts';
+import { mark, when, type StepEvent } from '#simulation/design/step-events.ts';
 import { boardInCourseTerms, inCourseTerms } from './course-terms.ts';
 
 /** `notes` is what the pattern has to remember beside the world. */

@@ -4,8 +4,8 @@
  */
 import { groupedBy } from '#base/grouped-by.ts';
 import { hashText, randomFrom } from '#base/random.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { Planning, Purpose, ScheduleOptions } from '#simulator/schedule-options.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { Planning, Purpose, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
 
 type Chance = NonNullable<ScheduleOptions<AnyProtocol>['chance']>;
 

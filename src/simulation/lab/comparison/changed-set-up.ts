@@ -1,11 +1,11 @@
 /** The set-up of a changed run, which has the faults, the luck and the reader's moves of the original. */
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import type { NetworkFault, ScheduleOptions } from '#simulator/schedule-options.ts';
-import { startRun } from '#simulator/schedule.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import type { NetworkFault, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
+import { startRun } from '#simulation/simulator/schedule.ts';
 import { linkOf } from '../cut-links.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
-import { isFault } from '#lab/narration/fault-words.ts';
+import { isFault } from '#simulation/lab/narration/fault-words.ts';
 import type { LabFault } from '../settings.ts';
 import { followingChance, type RecordedDraw } from './chance.ts';
 import type { Change } from './changes.ts';

@@ -1,8 +1,8 @@
 /** Plays the reader's run again with one change, and puts the two runs side by side. It has no words of its own. */
-import type { NodeId } from '#simulator/protocol.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { nothingYet } from '../lab-run.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
-import { isFault } from '#lab/narration/fault-words.ts';
+import { isFault } from '#simulation/lab/narration/fault-words.ts';
 import type { Span } from '../settings.ts';
 import { recordingChance, type RecordedDraw } from './chance.ts';
 import { changedSetUp, type ChangedSetUp, type Inheritance } from './changed-set-up.ts';

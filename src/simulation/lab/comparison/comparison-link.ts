@@ -1,5 +1,5 @@
 /** A comparison as the settings of a link, and back. The link holds the original run and the change. */
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { LabSettings } from '../settings.ts';
 import { runAt, startLabRun, type Start } from '../start-run.ts';
 import { changesOf, lasting } from './changes.ts';

@@ -1,9 +1,9 @@
 /** What a comparison says. */
 import { listed } from '#base/listed.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { splitsAmong } from '../cut-links.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
-import { isFault } from '#lab/narration/fault-words.ts';
+import { isFault } from '#simulation/lab/narration/fault-words.ts';
 import { faultWords, sentenceOf, timeText } from '../words.ts';
 import { amountsOf, differsNotably, type Amount } from './amounts.ts';
 import { isOfNetwork } from './changes.ts';

@@ -1,9 +1,9 @@
 /** Makes the moves that the reader has made in one run again in another, at the same times. */
-import type { Move } from '#simulator/move.ts';
-import { moves } from '#simulator/moves.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { NetworkFault } from '#simulator/schedule-options.ts';
-import type { Happening, TimedRun } from '#simulator/schedule.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
+import type { Happening, TimedRun } from '#simulation/simulator/schedule.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
 
 type AnyMove = Move<AnyProtocol>;

@@ -1,10 +1,10 @@
 /** The reader's run, with everything that a changed run takes over from it. */
 import { groupedBy } from '#base/grouped-by.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { createLabRun } from '../lab-run.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
-import { isFault } from '#lab/narration/fault-words.ts';
+import { isFault } from '#simulation/lab/narration/fault-words.ts';
 import type { Past, RunPlace } from '../settings.ts';
 import { placeOf, type StartedRun } from '../start-run.ts';
 import { instantAfter, startOfRun, type HandMove } from './hand-moves.ts';

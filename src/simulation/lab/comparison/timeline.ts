@@ -1,9 +1,9 @@
 /** Plays a run, and writes down how each of its lanes changes. */
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { createLabRun, type Kept } from '../lab-run.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
-import { isFault } from '#lab/narration/fault-words.ts';
+import { isFault } from '#simulation/lab/narration/fault-words.ts';
 import type { Past } from '../settings.ts';
 import { takeTo } from '../start-run.ts';
 import type { Violation } from '../verdict.ts';

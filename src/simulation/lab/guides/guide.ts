@@ -1,8 +1,8 @@
 /** What the lab must know to explain a protocol: which picture suits it, and which messages are routine. */
-import type { ExampleOptions } from '#protocols/kit/catalog-entry.ts';
-import type { FactColumn, NodeSummary } from '#simulator/node-summary.ts';
-import type { AnyProtocol, MessageKind, NodeId } from '#simulator/protocol.ts';
-import type { NodeState, Packet, RunConfig, World } from '#simulator/world.ts';
+import type { ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { FactColumn, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { AnyProtocol, MessageKind, NodeId } from '#simulation/simulator/protocol.ts';
+import type { NodeState, Packet, RunConfig, World } from '#simulation/simulator/world.ts';
 
 /** Each kind has a shape of its own. Routine messages, such as heartbeats, get no label and stay out of the diagram. */
 export type ShownKind = MessageKind | 'routine';

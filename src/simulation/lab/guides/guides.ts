@@ -1,9 +1,9 @@
 /** The guide to each protocol of the catalog. */
-import { logChange } from '#protocols/kit/families/log-change.ts';
-import type { Heartbeats } from '#protocols/heartbeats/protocol.ts';
-import { lockService, store, type LeaseLock } from '#protocols/lease-lock/protocol.ts';
-import { etcd } from '#protocols/etcd-lease/protocol.ts';
-import { zooKeeperNode } from '#protocols/zookeeper/protocol.ts';
+import { logChange } from '#simulation/protocols/kit/families/log-change.ts';
+import type { Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
+import { lockService, store, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
+import { etcd } from '#simulation/protocols/etcd-lease/protocol.ts';
+import { zooKeeperNode } from '#simulation/protocols/zookeeper/protocol.ts';
 import type { Guide } from './guide.ts';
 import { raftGuide } from './raft-guide.ts';
 

@@ -1,4 +1,4 @@
-import type { Raft } from '#protocols/raft/messages.ts';
+import type { Raft } from '#simulation/protocols/raft/messages.ts';
 import type { Guide } from './guide.ts';
 
 const timeoutEffect =

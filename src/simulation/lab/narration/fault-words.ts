@@ -1,13 +1,13 @@
 /** Tells of crashes, pauses, cuts and lost messages, which are the same for all protocols. */
 import { listed } from '#base/listed.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import { nodeFaultWords } from '#narration/fault-words.ts';
-import { opening, type Narrator } from '#narration/narrate.ts';
-import { isCut, type Packet, type World } from '#simulator/world.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import { nodeFaultWords } from '#simulation/narration/fault-words.ts';
+import { opening, type Narrator } from '#simulation/narration/narrate.ts';
+import { isCut, type Packet, type World } from '#simulation/simulator/world.ts';
 import { sizeOf } from '../assessment.ts';
 import { nodesCutOff, splitsAmong } from '../cut-links.ts';
-import { kindOf } from '#lab/guides/guide.ts';
+import { kindOf } from '#simulation/lab/guides/guide.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
 import { labFaultKinds, type LabFaultKind } from '../settings.ts';
 import type { LabEvent } from './lab-event.ts';

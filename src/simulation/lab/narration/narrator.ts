@@ -1,12 +1,12 @@
 /** Follows a run, move by move, and says which moves mattered and why. */
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { Happening } from '#simulator/schedule.ts';
-import { narratorOf, type Narrator } from '#narration/narrate.ts';
-import { recurring, type Told as Decision } from '#narration/protocol-words.ts';
-import type { World } from '#simulator/world.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { Happening } from '#simulation/simulator/schedule.ts';
+import { narratorOf, type Narrator } from '#simulation/narration/narrate.ts';
+import { recurring, type Told as Decision } from '#simulation/narration/protocol-words.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
-import { kindOf, summaryOf } from '#lab/guides/guide.ts';
+import { kindOf, summaryOf } from '#simulation/lab/guides/guide.ts';
 import { faultEvent, isFault, lossEvent, type FaultMove } from './fault-words.ts';
 import type { LabEvent } from './lab-event.ts';
 

@@ -1,7 +1,7 @@
 /** What each node has believed lately, as bars in time. Two holders at once are two bars above each other. */
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
-import { roleOf, summaryOf } from '#lab/guides/guide.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
+import { roleOf, summaryOf } from '#simulation/lab/guides/guide.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
 import { countdownAt, type Moment } from '../moment.ts';
 

@@ -1,8 +1,8 @@
 /** The logs of all servers as a grid with a column for each index, and the entries that were overwritten. */
-import type { Cell } from '#simulator/node-summary.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
-import { summaryOf } from '#lab/guides/guide.ts';
+import type { Cell } from '#simulation/simulator/node-summary.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
+import { summaryOf } from '#simulation/lab/guides/guide.ts';
 import type { Moment } from '../moment.ts';
 
 export interface LogGrid {

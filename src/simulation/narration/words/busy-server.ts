@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
-import type { BusyServer } from '#protocols/busy-server/protocol.ts';
-import { recurring, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { BusyServer } from '#simulation/protocols/busy-server/protocol.ts';
+import { recurring, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const busyServerWords: ProtocolWords<BusyServer> = {
   message: ({ name, names, sender, mail, was, response }, { kind, attempt }) => {

@@ -1,6 +1,6 @@
-import type { Clocks } from '#protocols/clocks/protocol.ts';
-import { compareTimestamps, timestampText, type ClockKind } from '#protocols/clocks/timestamps.ts';
-import type { NodeMove, ProtocolWords } from '#narration/protocol-words.ts';
+import type { Clocks } from '#simulation/protocols/clocks/protocol.ts';
+import { compareTimestamps, timestampText, type ClockKind } from '#simulation/protocols/clocks/timestamps.ts';
+import type { NodeMove, ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 const kindOf = ({ broken, options }: NodeMove<Clocks>): ClockKind =>
   broken === 'physicalClocks' ? 'physical' : ((options['kind'] as ClockKind | undefined) ?? 'lamport');

@@ -1,18 +1,24 @@
 /** The replicated data types: what a replica makes of the state or the increment that another one sends. */
 import { listed } from '#base/listed.ts';
-import { gCounter } from '#protocols/g-counter/protocol.ts';
-import type { CrdtProtocol, StateBasedCrdt } from '#protocols/kit/families/state-based-crdt.ts';
-import type { OperationCounter } from '#protocols/operation-counter/protocol.ts';
-import { orSet, type OrSetState } from '#protocols/or-set/protocol.ts';
-import { pnCounter } from '#protocols/pn-counter/protocol.ts';
+import { gCounter } from '#simulation/protocols/g-counter/protocol.ts';
+import type { CrdtProtocol, StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
+import type { OperationCounter } from '#simulation/protocols/operation-counter/protocol.ts';
+import { orSet, type OrSetState } from '#simulation/protocols/or-set/protocol.ts';
+import { pnCounter } from '#simulation/protocols/pn-counter/protocol.ts';
 import {
   textCrdt,
   type SharedTextBrokenRule,
   type TextState,
   type TextUpdate,
-} from '#protocols/shared-text/protocol.ts';
-import { twoPhaseSet, type SetUpdate, type TwoPhaseSetState } from '#protocols/two-phase-set/protocol.ts';
-import { ignoresLateAnswer, routine, type NodeMove, type ProtocolWords, type Told } from '#narration/protocol-words.ts';
+} from '#simulation/protocols/shared-text/protocol.ts';
+import { twoPhaseSet, type SetUpdate, type TwoPhaseSetState } from '#simulation/protocols/two-phase-set/protocol.ts';
+import {
+  ignoresLateAnswer,
+  routine,
+  type NodeMove,
+  type ProtocolWords,
+  type Told,
+} from '#simulation/narration/protocol-words.ts';
 
 const nothingNew = ({ name, sender }: Pick<NodeMove, 'name' | 'sender'>): Told =>
   routine(`${name} keeps its value, because nothing in ${sender}’s state changes it`);

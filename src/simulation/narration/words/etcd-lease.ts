@@ -1,5 +1,11 @@
-import type { EtcdLease } from '#protocols/etcd-lease/protocol.ts';
-import { ignores, ignoresLateAnswer, recurring, routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { EtcdLease } from '#simulation/protocols/etcd-lease/protocol.ts';
+import {
+  ignores,
+  ignoresLateAnswer,
+  recurring,
+  routine,
+  type ProtocolWords,
+} from '#simulation/narration/protocol-words.ts';
 
 export const etcdLeaseWords: ProtocolWords<EtcdLease> = {
   message: (step, message) => {

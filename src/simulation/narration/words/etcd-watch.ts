@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
-import type { EtcdWatch } from '#protocols/etcd-watch/protocol.ts';
-import { ignores, recurring, routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { EtcdWatch } from '#simulation/protocols/etcd-watch/protocol.ts';
+import { ignores, recurring, routine, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const etcdWatchWords: ProtocolWords<EtcdWatch> = {
   message: (step, message) => {

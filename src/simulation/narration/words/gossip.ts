@@ -1,5 +1,5 @@
-import type { Gossip } from '#protocols/gossip/protocol.ts';
-import { ignores, routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { Gossip } from '#simulation/protocols/gossip/protocol.ts';
+import { ignores, routine, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const gossipWords: ProtocolWords<Gossip> = {
   message: (step, { kind }) => {

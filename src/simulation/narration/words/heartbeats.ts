@@ -1,7 +1,7 @@
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
-import type { Heartbeats } from '#protocols/heartbeats/protocol.ts';
-import { ignores, routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
+import { ignores, routine, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const heartbeatsWords: ProtocolWords<Heartbeats> = {
   message: (step) => {

@@ -1,5 +1,5 @@
-import type { LeaseElection } from '#protocols/kubernetes-lease/protocol.ts';
-import { ignores, recurring, routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { LeaseElection } from '#simulation/protocols/kubernetes-lease/protocol.ts';
+import { ignores, recurring, routine, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const leaseElectionWords: ProtocolWords<LeaseElection> = {
   message: (step, message) => {

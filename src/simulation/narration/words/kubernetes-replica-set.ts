@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
-import type { PodList } from '#protocols/kubernetes-replica-set/pod-list.ts';
-import type { ReplicaSet } from '#protocols/kubernetes-replica-set/protocol.ts';
+import type { PodList } from '#simulation/protocols/kubernetes-replica-set/pod-list.ts';
+import type { ReplicaSet } from '#simulation/protocols/kubernetes-replica-set/protocol.ts';
 import {
   ignores,
   ignoresLateAnswer,
@@ -8,7 +8,7 @@ import {
   type NodeMove,
   type ProtocolWords,
   type Telling,
-} from '#narration/protocol-words.ts';
+} from '#simulation/narration/protocol-words.ts';
 
 export const replicaSetWords: ProtocolWords<ReplicaSet> = {
   message: (step, message) => {

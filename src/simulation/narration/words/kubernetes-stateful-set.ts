@@ -1,5 +1,11 @@
-import type { StatefulSet } from '#protocols/kubernetes-stateful-set/protocol.ts';
-import { ignores, ignoresLateAnswer, routine, type NodeMove, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { StatefulSet } from '#simulation/protocols/kubernetes-stateful-set/protocol.ts';
+import {
+  ignores,
+  ignoresLateAnswer,
+  routine,
+  type NodeMove,
+  type ProtocolWords,
+} from '#simulation/narration/protocol-words.ts';
 
 export const statefulSetWords: ProtocolWords<StatefulSet> = {
   message: (step, message) => {

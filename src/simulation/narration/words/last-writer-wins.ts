@@ -1,5 +1,5 @@
-import { stampText, type LastWriterWins, type Stamped } from '#protocols/last-writer-wins/protocol.ts';
-import { ignores, recurring, type ProtocolWords } from '#narration/protocol-words.ts';
+import { stampText, type LastWriterWins, type Stamped } from '#simulation/protocols/last-writer-wins/protocol.ts';
+import { ignores, recurring, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const lastWriterWinsWords: ProtocolWords<LastWriterWins> = {
   message: (step, { register: theirs }) => {

@@ -1,4 +1,4 @@
-import type { LeaseLock } from '#protocols/lease-lock/protocol.ts';
+import type { LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
 import {
   ignores,
   ignoresLateAnswer,
@@ -7,7 +7,7 @@ import {
   type NodeMove,
   type ProtocolWords,
   type Telling,
-} from '#narration/protocol-words.ts';
+} from '#simulation/narration/protocol-words.ts';
 
 export const leaseLockWords: ProtocolWords<LeaseLock> = {
   message: (step, message) => {

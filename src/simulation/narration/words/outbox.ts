@@ -1,5 +1,5 @@
-import type { Outbox } from '#protocols/outbox/protocol.ts';
-import { ignoresLateAnswer, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { Outbox } from '#simulation/protocols/outbox/protocol.ts';
+import { ignoresLateAnswer, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const outboxWords: ProtocolWords<Outbox> = {
   message: (step, message) => {

@@ -1,5 +1,5 @@
 import { listed } from '#base/listed.ts';
-import type { Paxos, PaxosMessage } from '#protocols/paxos/messages.ts';
+import type { Paxos, PaxosMessage } from '#simulation/protocols/paxos/messages.ts';
 import {
   ignores,
   ignoresLateAnswer,
@@ -9,7 +9,7 @@ import {
   type NodeMove,
   type ProtocolWords,
   type Telling,
-} from '#narration/protocol-words.ts';
+} from '#simulation/narration/protocol-words.ts';
 
 export const paxosWords: ProtocolWords<Paxos> = {
   message: (step, message) => {

@@ -1,5 +1,5 @@
 import { listed } from '#base/listed.ts';
-import type { LoggedWrite, PrimaryBackup } from '#protocols/primary-backup/messages.ts';
+import type { LoggedWrite, PrimaryBackup } from '#simulation/protocols/primary-backup/messages.ts';
 import {
   ignores,
   ignoresLateAnswer,
@@ -8,7 +8,7 @@ import {
   type NodeMove,
   type ProtocolWords,
   type Telling,
-} from '#narration/protocol-words.ts';
+} from '#simulation/narration/protocol-words.ts';
 
 export const primaryBackupWords: ProtocolWords<PrimaryBackup> = {
   message: (step, message) => {

@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
-import { isNewer, type OpenOperation, type QuorumRegister } from '#protocols/quorum-register/messages.ts';
+import { isNewer, type OpenOperation, type QuorumRegister } from '#simulation/protocols/quorum-register/messages.ts';
 import {
   ignores,
   ignoresLateAnswer,
@@ -8,7 +8,7 @@ import {
   type NodeMove,
   type ProtocolWords,
   type Telling,
-} from '#narration/protocol-words.ts';
+} from '#simulation/narration/protocol-words.ts';
 
 export const quorumRegisterWords: ProtocolWords<QuorumRegister> = {
   message: (step, message) => {

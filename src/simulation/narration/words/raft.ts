@@ -7,7 +7,7 @@ import type {
   RaftDurable,
   RaftMessage,
   ServerMemory,
-} from '#protocols/raft/messages.ts';
+} from '#simulation/protocols/raft/messages.ts';
 import {
   ignoresLateAnswer,
   recurring,
@@ -15,7 +15,7 @@ import {
   type NodeMove,
   type ProtocolWords,
   type Telling,
-} from '#narration/protocol-words.ts';
+} from '#simulation/narration/protocol-words.ts';
 
 type Server = RaftDurable & ServerMemory;
 

@@ -1,5 +1,5 @@
-import type { RequestResponse } from '#protocols/request-response/protocol.ts';
-import { ignoresLateAnswer, recurring, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
+import { ignoresLateAnswer, recurring, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const requestResponseWords: ProtocolWords<RequestResponse> = {
   message: (step, message) => {

@@ -1,7 +1,13 @@
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
-import type { SessionReads } from '#protocols/session-reads/protocol.ts';
-import { ignores, ignoresLateAnswer, recurring, routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { SessionReads } from '#simulation/protocols/session-reads/protocol.ts';
+import {
+  ignores,
+  ignoresLateAnswer,
+  recurring,
+  routine,
+  type ProtocolWords,
+} from '#simulation/narration/protocol-words.ts';
 
 const few = (posts: readonly string[]): string =>
   posts.length > 3 ? `${posts.length} posts` : listed(posts) || 'nothing';

@@ -1,6 +1,6 @@
-import type { RegisterResponse } from '#protocols/kit/families/register-history.ts';
-import type { SplitLink } from '#protocols/split-link/protocol.ts';
-import { ignores, ignoresLateAnswer, routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { RegisterResponse } from '#simulation/protocols/kit/families/register-history.ts';
+import type { SplitLink } from '#simulation/protocols/split-link/protocol.ts';
+import { ignores, ignoresLateAnswer, routine, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const splitLinkWords: ProtocolWords<SplitLink> = {
   message: (step, message) => {

@@ -1,5 +1,5 @@
-import { coordinator, type TwoPhaseCommit } from '#protocols/two-phase-commit/protocol.ts';
-import { ignores, recurring, routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import { coordinator, type TwoPhaseCommit } from '#simulation/protocols/two-phase-commit/protocol.ts';
+import { ignores, recurring, routine, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const twoPhaseCommitWords: ProtocolWords<TwoPhaseCommit> = {
   message: (step, message) => {

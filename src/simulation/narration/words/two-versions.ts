@@ -1,5 +1,5 @@
-import type { TwoVersions } from '#protocols/two-versions/protocol.ts';
-import { ignoresLateAnswer, recurring, routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { TwoVersions } from '#simulation/protocols/two-versions/protocol.ts';
+import { ignoresLateAnswer, recurring, routine, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const twoVersionsWords: ProtocolWords<TwoVersions> = {
   message: (step, message) => {

@@ -1,6 +1,6 @@
 import { listed } from '#base/listed.ts';
-import type { Sibling, VersionVectors } from '#protocols/version-vectors/protocol.ts';
-import { routine, type ProtocolWords } from '#narration/protocol-words.ts';
+import type { Sibling, VersionVectors } from '#simulation/protocols/version-vectors/protocol.ts';
+import { routine, type ProtocolWords } from '#simulation/narration/protocol-words.ts';
 
 export const versionVectorsWords: ProtocolWords<VersionVectors> = {
   message: ({ name, sender, was, is }) => {

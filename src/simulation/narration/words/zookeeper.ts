@@ -1,5 +1,5 @@
 import { listed } from '#base/listed.ts';
-import type { ZooKeeper } from '#protocols/zookeeper/protocol.ts';
+import type { ZooKeeper } from '#simulation/protocols/zookeeper/protocol.ts';
 import {
   ignores,
   ignoresLateAnswer,
@@ -8,7 +8,7 @@ import {
   type NodeMove,
   type ProtocolWords,
   type Telling,
-} from '#narration/protocol-words.ts';
+} from '#simulation/narration/protocol-words.ts';
 
 export const zooKeeperWords: ProtocolWords<ZooKeeper> = {
   message: (step, message) => {

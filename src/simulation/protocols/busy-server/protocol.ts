@@ -3,9 +3,9 @@
  * ask again. Each request says how much time its customer has left, so the shop can skip those who have given up. The
  * model leaves out waits between attempts, several servers, and a limit on the length of the queue.
  */
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface BusyServerOptions {
   /** How long the shop works for one request, in seconds. */

@@ -4,9 +4,9 @@
  * order in which events really caused each other.
  */
 import { assert } from '#base/assert.ts';
-import { respond, send } from '#simulator/effects.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeId, Protocol } from '#simulator/protocol.ts';
+import { respond, send } from '#simulation/simulator/effects.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 import {
   firstTimestamp,
   mergedTimestamp,

@@ -2,7 +2,7 @@
  * Four kinds of timestamps as pure functions: what an event gets, what a node learns from a message, and how two
  * timestamps compare.
  */
-import type { NodeId } from '#simulator/protocol.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 
 export type ClockKind = 'physical' | 'lamport' | 'vector' | 'hybrid';
 

@@ -1,7 +1,7 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import type { NodeId } from '#simulator/protocol.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { etcd, etcdLease, type EtcdLease, type EtcdLeaseBrokenRule } from './protocol.ts';
 
 /** Clients that keep working although the key they rely on is gone. */

@@ -4,9 +4,9 @@
  * the transaction can compare the lock's revision, and this does guarantee it. The model leaves out the members behind
  * the store and keep-alives for several leases. Clients do not queue for the lock, but simply try again.
  */
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, Protocol } from '#simulator/protocol.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface EtcdLeaseOptions {
   readonly broken?: EtcdLeaseBrokenRule | undefined;

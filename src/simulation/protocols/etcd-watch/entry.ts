@@ -1,6 +1,6 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { etcdWatch, etcdNode, watcher, type EtcdWatch, type EtcdWatchBrokenRule } from './protocol.ts';
 
 /**

@@ -3,10 +3,10 @@
  * current value and watches from there. The model has a single key, and one node answers for all members of the store.
  * Instead of long-lived streams, each watch returns what has happened since a revision, and ends.
  */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface EtcdWatchOptions {
   readonly broken?: EtcdWatchBrokenRule | undefined;

@@ -1,7 +1,7 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { atEachReplica, stateBasedEntry } from '#protocols/kit/families/state-based-crdt-entry.ts';
-import type { CrdtProtocol } from '#protocols/kit/families/state-based-crdt.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { atEachReplica, stateBasedEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
+import type { CrdtProtocol } from '#simulation/protocols/kit/families/state-based-crdt.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import { gCounter, sum, type GCounterBrokenRule, type GCounterState } from './protocol.ts';
 
 export const gCounterEntry: CatalogEntry<CrdtProtocol<GCounterState, 'increment'>> = stateBasedEntry({

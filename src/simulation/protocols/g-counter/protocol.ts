@@ -2,8 +2,8 @@
  * A counter that can only grow. It holds one number for each replica, which only that replica increases. The model
  * leaves out resetting the counter.
  */
-import type { StateBasedCrdt } from '#protocols/kit/families/state-based-crdt.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
+import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 
 export type GCounterState = readonly number[];
 export type GCounterBrokenRule = 'mergeAdds';

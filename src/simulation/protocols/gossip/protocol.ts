@@ -3,10 +3,10 @@
  * protocol has no randomness of its own, so the node sets a timer for every target and tells the one whose timer fires
  * first. The model leaves out pulling, and anti-entropy over many updates.
  */
-import { otherNodes } from '#protocols/kit/families/node-lists.ts';
-import { clearTimer, send, setTimer } from '#simulator/effects.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeId, Protocol } from '#simulator/protocol.ts';
+import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
+import { clearTimer, send, setTimer } from '#simulation/simulator/effects.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface GossipOptions {
   readonly broken?: GossipBrokenRule | undefined;

@@ -2,8 +2,8 @@
  * Gossip in synchronous rounds, as a hand-written system. In each round, every node that knew the rumour when the round
  * began tells one other node. So at best, the number of nodes that know the rumour doubles in each round.
  */
-import type { NodeId } from '#simulator/protocol.ts';
-import type { System } from '#simulator/system.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
+import type { System } from '#simulation/simulator/system.ts';
 
 export interface GossipRounds {
   readonly round: number;

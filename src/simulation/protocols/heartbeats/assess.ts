@@ -1,8 +1,8 @@
 /** Whether the timeout outlasts every silence of a healthy node, and if not, the run in which A suspects B wrongly. */
-import type { Assessment, ChosenSetUp } from '#protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import type { Move } from '#simulator/move.ts';
-import type { RunConfig } from '#simulator/world.ts';
+import type { Assessment, ChosenSetUp } from '#simulation/protocols/kit/catalog-entry.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { RunConfig } from '#simulation/simulator/world.ts';
 import type { Heartbeats } from './protocol.ts';
 
 export function assessHeartbeats({ options, latency, loss }: ChosenSetUp): Assessment<Heartbeats> {

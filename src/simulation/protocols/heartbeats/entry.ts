@@ -1,8 +1,8 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeId } from '#simulator/protocol.ts';
-import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
+import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { assessHeartbeats } from './assess.ts';
 import { heartbeats, type Heartbeats, type HeartbeatsBrokenRule } from './protocol.ts';
 

@@ -4,11 +4,11 @@
  * that compute a degree of suspicion (phi-accrual).
  */
 import { assert } from '#base/assert.ts';
-import { otherNodes } from '#protocols/kit/families/node-lists.ts';
-import { send, setTimer } from '#simulator/effects.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, Protocol } from '#simulator/protocol.ts';
+import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
+import { send, setTimer } from '#simulation/simulator/effects.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface HeartbeatsOptions {
   /** After how many ticks of silence a node suspects another. */

@@ -3,9 +3,9 @@
  * happen" must show them too.
  */
 import { counted } from '#base/counted.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { nodeName } from '#simulator/node-name.ts';
-import type { Budget, RunConfig } from '#simulator/world.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
+import type { Budget, RunConfig } from '#simulation/simulator/world.ts';
 import type { Example } from './catalog-entry.ts';
 
 const faults: readonly (readonly [kind: keyof Budget, one: string, many: string])[] = [

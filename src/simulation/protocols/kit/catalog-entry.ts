@@ -1,9 +1,9 @@
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import type { ScheduleOptions } from '#simulator/schedule-options.ts';
-import type { Renaming } from '#simulator/symmetry.ts';
-import type { RunConfig, World } from '#simulator/world.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
+import type { Renaming } from '#simulation/simulator/symmetry.ts';
+import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
 /**
  * What an observation of a state returns. The goals of puzzles, and the sentences that tell players how far they are,

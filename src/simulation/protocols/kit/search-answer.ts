@@ -1,10 +1,10 @@
 import { assert } from '#base/assert.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { brokenInvariant } from '#simulator/checkers/invariants.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { Found, Impossible } from '#simulator/search.ts';
-import { moveSentence } from '#simulator/sentence.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { Found, Impossible } from '#simulation/simulator/search.ts';
+import { moveSentence } from '#simulation/simulator/sentence.ts';
 import { boundsOf } from './bounds.ts';
 import type { Example } from './catalog-entry.ts';
 

@@ -3,8 +3,8 @@
  * something impossible that the figure has shown.
  */
 import type { Example } from './catalog-entry.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { faultBeginnings, scriptLine } from '#simulator/script-line.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { faultBeginnings, scriptLine } from '#simulation/simulator/script-line.ts';
 
 /**
  * The example with at least the faults among `moves`, which are lines of a script, or `null` if it already allows all of them.

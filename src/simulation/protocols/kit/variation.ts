@@ -1,7 +1,7 @@
 import { failed, ok, type Result } from '#base/result.ts';
-import type { AnyProtocol, NodeId, RequestOf } from '#simulator/protocol.ts';
-import { nodeName } from '#simulator/node-name.ts';
-import type { Budget, RunConfig } from '#simulator/world.ts';
+import type { AnyProtocol, NodeId, RequestOf } from '#simulation/simulator/protocol.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
+import type { Budget, RunConfig } from '#simulation/simulator/world.ts';
 import type { CatalogEntry, Example, ExampleOptions } from './catalog-entry.ts';
 
 /** How a caller can change the example cluster of a catalog entry. */

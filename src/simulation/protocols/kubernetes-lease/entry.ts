@@ -1,8 +1,8 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { apiServer } from '#protocols/kit/families/api-server.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import type { NodeId } from '#simulator/protocol.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { apiServer } from '#simulation/protocols/kit/families/api-server.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { leaseElection, type LeaseElection, type LeaseElectionBrokenRule } from './protocol.ts';
 
 /** The candidates that currently act as leader. There can be two, because a Lease does not fence off the old leader. */

@@ -5,11 +5,11 @@
  * stops when its renewal deadline is over. The model leaves out releasing the Lease on shutdown, the leader's actual
  * work, and that a leader whose own Lease looks expired reads it before it writes.
  */
-import { apiServer } from '#protocols/kit/families/api-server.ts';
-import { updateObject, type ObjectStore } from '#protocols/kit/families/object-store.ts';
-import { clearTimer, send, setTimer } from '#simulator/effects.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, Protocol } from '#simulator/protocol.ts';
+import { apiServer } from '#simulation/protocols/kit/families/api-server.ts';
+import { updateObject, type ObjectStore } from '#simulation/protocols/kit/families/object-store.ts';
+import { clearTimer, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface LeaseElectionOptions {
   readonly broken?: LeaseElectionBrokenRule | undefined;

@@ -1,7 +1,7 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { apiServer } from '#protocols/kit/families/api-server.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { apiServer } from '#simulation/protocols/kit/families/api-server.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import {
   cacheNode,
   controller,

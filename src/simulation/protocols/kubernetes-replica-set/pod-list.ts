@@ -1,6 +1,6 @@
 /** The list of pods, as the API server stores it and the cache copies it. */
-import type { ObjectStore } from '#protocols/kit/families/object-store.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
+import type { ObjectStore } from '#simulation/protocols/kit/families/object-store.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 
 export interface PodList {
   readonly version: number;

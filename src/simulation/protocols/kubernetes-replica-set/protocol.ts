@@ -4,12 +4,17 @@
  * model leaves out schedulers, kubelets, owner references and long-lived watch streams. Instead, the cache lists all
  * pods again when it notices a gap in the news, or when a timer fires.
  */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { apiServer } from '#protocols/kit/families/api-server.ts';
-import { createObject, deleteObject, objectIn, type ObjectStore } from '#protocols/kit/families/object-store.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { apiServer } from '#simulation/protocols/kit/families/api-server.ts';
+import {
+  createObject,
+  deleteObject,
+  objectIn,
+  type ObjectStore,
+} from '#simulation/protocols/kit/families/object-store.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 import { replicaSetMessageText, replicaSetMessageWords, type ReplicaSetMessage } from './messages.ts';
 import { podListSummary, podsAfter, podsIn, writeText, type PodList, type PodWrite } from './pod-list.ts';
 

@@ -1,5 +1,5 @@
 /** The object `db-0` in the store of the control plane, which says where the pod should run. */
-import type { NodeId } from '#simulator/protocol.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 
 /** If `db-0` is deleted and created again, it gets a new uid. */
 export interface Db0 {

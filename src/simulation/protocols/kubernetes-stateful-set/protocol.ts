@@ -4,11 +4,11 @@
  * stopped. Two copies can run at once if a forced delete skips this confirmation. The model has one node for the API
  * server and the controllers, which share its store, and leaves out toleration times and volumes.
  */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { respond, send, setTimer } from '#simulator/effects.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 import { placeDb0, deleteDb0, type Db0 } from './db0-object.ts';
 
 export interface StatefulSetOptions {

@@ -4,15 +4,15 @@
  * writes, one write is still lost, and nobody is told. The model leaves out tombstones, several keys, and limits on how
  * far a clock may be off.
  */
-import { otherNodes } from '#protocols/kit/families/node-lists.ts';
+import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
 import {
   registerRequestSentence,
   type RegisterRequest,
   type RegisterResponse,
-} from '#protocols/kit/families/register-history.ts';
-import { respond, send, setTimer } from '#simulator/effects.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeId, Protocol } from '#simulator/protocol.ts';
+} from '#simulation/protocols/kit/families/register-history.ts';
+import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface LastWriterWinsOptions {
   readonly broken?: LastWriterWinsBrokenRule | undefined;

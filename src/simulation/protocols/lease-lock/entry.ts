@@ -1,8 +1,8 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { filterPackets } from '#protocols/kit/families/filter-packets.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import type { NodeId } from '#simulator/protocol.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
+import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import {
   leaseLock,
   lockService,

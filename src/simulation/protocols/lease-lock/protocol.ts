@@ -4,10 +4,10 @@
  * are clients. The lock service is not replicated, and a lease cannot be renewed: a client that works longer than its
  * lease must ask for the lock again.
  */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface LeaseLockOptions {
   /**

@@ -1,9 +1,9 @@
 import { counted } from '#base/counted.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { countDisagreeing } from '#protocols/kit/families/disagreeing-replicas.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { countDisagreeing } from '#simulation/protocols/kit/families/disagreeing-replicas.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { operationCounter, type OperationCounter, type OperationCounterBrokenRule } from './protocol.ts';
 
 /** What a client of each replica would read now. */

@@ -3,10 +3,10 @@
  * effect exactly once, so a replica resends it until it is acknowledged, and the receiver uses its number to count it
  * only once. The model leaves out causal order, which a counter does not need.
  */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { respond, send, setTimer } from '#simulator/effects.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeId, Protocol } from '#simulator/protocol.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface OperationCounterOptions {
   /** Whether a replica skips an increment whose number it has seen. By default it does. */

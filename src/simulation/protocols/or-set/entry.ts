@@ -1,8 +1,8 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { stateBasedEntry } from '#protocols/kit/families/state-based-crdt-entry.ts';
-import type { CrdtProtocol } from '#protocols/kit/families/state-based-crdt.ts';
-import { elementsLost } from '#protocols/two-phase-set/entry.ts';
-import type { SetUpdate } from '#protocols/two-phase-set/protocol.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { stateBasedEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
+import type { CrdtProtocol } from '#simulation/protocols/kit/families/state-based-crdt.ts';
+import { elementsLost } from '#simulation/protocols/two-phase-set/entry.ts';
+import type { SetUpdate } from '#simulation/protocols/two-phase-set/protocol.ts';
 import { orSet, valueOf, type OrSetBrokenRule, type OrSetState } from './protocol.ts';
 
 export const orSetEntry: CatalogEntry<CrdtProtocol<OrSetState, SetUpdate>> = stateBasedEntry({

@@ -3,9 +3,9 @@
  * a remove only removes the tags that it sees. The model keeps the tags of removed elements forever, although dotted
  * version vectors would let it forget them.
  */
-import type { StateBasedCrdt } from '#protocols/kit/families/state-based-crdt.ts';
-import { setUpdateSentence, type SetUpdate, union } from '#protocols/two-phase-set/protocol.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
+import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
+import { setUpdateSentence, type SetUpdate, union } from '#simulation/protocols/two-phase-set/protocol.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 
 export interface OrSetState {
   /** All tags that were ever added, sorted. They have the form "element#node.number". */

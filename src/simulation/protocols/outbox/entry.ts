@@ -1,6 +1,6 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { outbox, queue, shop, warehouse, type Outbox, type OutboxBrokenRule } from './protocol.ts';
 
 const ordersOf = ({ nodes }: World<Outbox>): readonly string[] => nodes[shop]?.durable.orders ?? [];

@@ -3,9 +3,9 @@
  * in an outbox, which is a table of the same database, until the queue has stored it. The model leaves out several
  * publishers at work at once, and a queue that loses what it has stored.
  */
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { CellRow, NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { CellRow, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export type OutboxBrokenRule = 'publishesFromMemory' | 'publishesBeforeCommit' | 'packsEveryCopy';
 

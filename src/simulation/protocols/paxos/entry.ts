@@ -1,9 +1,9 @@
 /** The catalog entry of Paxos, with its invariants and observations. */
 import { listed } from '#base/listed.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { filterPackets } from '#protocols/kit/families/filter-packets.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { withLostDisk } from './lost-disk.ts';
 import type { Paxos } from './messages.ts';
 import { paxos, type PaxosOptions, type PaxosBrokenRule } from './protocol.ts';

@@ -1,8 +1,8 @@
 /** The words for what happens among Paxos nodes, and what each node holds. */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { Fact } from '#simulator/node-summary.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { Fact } from '#simulation/simulator/node-summary.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import type { Paxos, PaxosDurable, PaxosVolatile } from './messages.ts';
 
 /** `leader` is the distinguished proposer, if there is one. */

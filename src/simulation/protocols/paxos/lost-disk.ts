@@ -1,6 +1,6 @@
 /** An acceptor whose disk fails and is replaced by an empty one (Chandra, Griesemer & Redstone 2007, §5.1). */
-import { setTimer } from '#simulator/effects.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import { setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import type { Paxos } from './messages.ts';
 
 /** With `sitsOut`, the node takes no part in this decision once its disk is new. */

@@ -3,9 +3,9 @@
  * is the first acceptor of its own proposals. The model leaves out multiple instances and the election of a leader, but
  * `leader` can name one.
  */
-import { otherNodes, withNode } from '#protocols/kit/families/node-lists.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { Context, NodeId, OperationId } from '#simulator/protocol.ts';
+import { otherNodes, withNode } from '#simulation/protocols/kit/families/node-lists.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { Context, NodeId, OperationId } from '#simulation/simulator/protocol.ts';
 import { paxosLabels } from './labels.ts';
 import type { Paxos, PaxosDurable, PaxosMessage, PaxosVolatile, Proposal } from './messages.ts';
 

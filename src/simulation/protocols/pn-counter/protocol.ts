@@ -2,9 +2,9 @@
  * A counter that goes up and down, made of two counters that only grow. It converges, but nothing stops it from going
  * below zero.
  */
-import { gCounter, type GCounterState, sum } from '#protocols/g-counter/protocol.ts';
-import type { StateBasedCrdt } from '#protocols/kit/families/state-based-crdt.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
+import { gCounter, type GCounterState, sum } from '#simulation/protocols/g-counter/protocol.ts';
+import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 
 export interface PnCounterState {
   readonly up: GCounterState;

@@ -1,8 +1,8 @@
 /** The catalog entry of primary-backup replication, with its invariants and observations. */
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { filterPackets } from '#protocols/kit/families/filter-packets.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import type { PrimaryBackup } from './messages.ts';
 import { primaryBackup, type PrimaryBackupBrokenRule, type ReplicationMode } from './protocol.ts';
 

@@ -1,5 +1,5 @@
 /** What replicas and clients send to each other, and what each of them keeps on its disk and in its memory. */
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface LoggedWrite {
   readonly operation: OperationId;

@@ -4,9 +4,9 @@
  * falls back to asynchronous replication when a backup is slow.
  */
 import { assert } from '#base/assert.ts';
-import { otherNodes } from '#protocols/kit/families/node-lists.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeId, OperationId } from '#simulator/protocol.ts';
+import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeId, OperationId } from '#simulation/simulator/protocol.ts';
 import { primaryBackupLabels } from './labels.ts';
 import type {
   Copy,

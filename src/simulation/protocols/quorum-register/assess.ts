@@ -1,10 +1,10 @@
 /** What a choice of N, R and W survives, and for an unsafe choice, the run in which a read returns an old value. */
 import { assert } from '#base/assert.ts';
-import type { Assessment, ChosenSetUp } from '#protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import type { Move } from '#simulator/move.ts';
-import type { NodeId } from '#simulator/protocol.ts';
-import type { Packet, RunConfig } from '#simulator/world.ts';
+import type { Assessment, ChosenSetUp } from '#simulation/protocols/kit/catalog-entry.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
+import type { Packet, RunConfig } from '#simulation/simulator/world.ts';
 import type { QuorumRegister } from './messages.ts';
 import type { QuorumRegisterOptions } from './protocol.ts';
 

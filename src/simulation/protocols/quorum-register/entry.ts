@@ -1,15 +1,15 @@
 /** The catalog entry of the quorum register, with its invariants and observations. */
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { filterPackets } from '#protocols/kit/families/filter-packets.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
 import {
   linearizabilityViolation,
   notesOfRegister,
   observationsOfRegister,
-} from '#protocols/kit/families/register-history.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import type { NodeId, OperationId } from '#simulator/protocol.ts';
-import type { Renaming } from '#simulator/symmetry.ts';
-import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
+} from '#simulation/protocols/kit/families/register-history.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { NodeId, OperationId } from '#simulation/simulator/protocol.ts';
+import type { Renaming } from '#simulation/simulator/symmetry.ts';
+import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { assessQuorums } from './assess.ts';
 import { isNewer, type OpenOperation, type QuorumRegister } from './messages.ts';
 import { quorumRegister } from './protocol.ts';

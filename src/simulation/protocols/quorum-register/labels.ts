@@ -1,8 +1,8 @@
 /** The words for what happens at a quorum register, and what each node holds. */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { registerRequestSentence } from '#protocols/kit/families/register-history.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { CellRow, Fact } from '#simulator/node-summary.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { registerRequestSentence } from '#simulation/protocols/kit/families/register-history.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { CellRow, Fact } from '#simulation/simulator/node-summary.ts';
 import {
   compareVersions,
   type VersionedValue,

@@ -2,8 +2,8 @@
  * What clients, replicas and stand-ins send to each other, and what each of them keeps. The version of a value decides
  * which of two values is newer.
  */
-import type { RegisterRequest, RegisterResponse } from '#protocols/kit/families/register-history.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import type { RegisterRequest, RegisterResponse } from '#simulation/protocols/kit/families/register-history.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 /** The larger version wins: first by number, then by client. */
 type Version = readonly [number: number, client: NodeId];

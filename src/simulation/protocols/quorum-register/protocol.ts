@@ -4,10 +4,10 @@
  * membership, and it keeps no siblings, because the larger version wins.
  */
 import { assert } from '#base/assert.ts';
-import { withNode } from '#protocols/kit/families/node-lists.ts';
-import type { RegisterResponse } from '#protocols/kit/families/register-history.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import { withNode } from '#simulation/protocols/kit/families/node-lists.ts';
+import type { RegisterResponse } from '#simulation/protocols/kit/families/register-history.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { quorumRegisterLabels } from './labels.ts';
 import {
   isNewer,

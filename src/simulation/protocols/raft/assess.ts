@@ -1,5 +1,5 @@
 /** What a Raft cluster of a given size survives, and whether its election timeout suits its network. */
-import type { Assessment, ChosenSetUp } from '#protocols/kit/catalog-entry.ts';
+import type { Assessment, ChosenSetUp } from '#simulation/protocols/kit/catalog-entry.ts';
 import { HEARTBEAT_MS } from './replication.ts';
 
 export function assessRaft({ size, options, latency }: ChosenSetUp): Assessment {

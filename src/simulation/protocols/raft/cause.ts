@@ -1,5 +1,5 @@
-import { nodeLetter } from '#simulator/node-letter.ts';
-import { isCut, type World } from '#simulator/world.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import { isCut, type World } from '#simulation/simulator/world.ts';
 import type { Raft } from './messages.ts';
 
 /**

@@ -2,8 +2,8 @@
  * CheckQuorum as etcd has it (etcd-io/raft, raft.go; Ongaro 2014, §4.2.3 and §6.2). A leader that no majority answers
  * steps down. In return, a server that has just heard from its leader ignores everybody who asks for a vote.
  */
-import { setTimer } from '#simulator/effects.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import { setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { becomeFollower, electionTimeoutOf, isQuorum, type ServerDraft } from './server.ts';
 
 /** Whether the server ignores requests for votes in newer terms. A leader always does. */

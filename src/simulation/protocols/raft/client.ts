@@ -1,6 +1,6 @@
 /** A Raft client. It asks one server after another until one tells it that its entry is committed (§8). */
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeEvent, NodeId } from '#simulator/protocol.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeEvent, NodeId } from '#simulation/simulator/protocol.ts';
 import type { ClientMemory, PendingRequest, Raft, RaftDurable, RaftMessage, RaftTimer } from './messages.ts';
 
 export const bootClient = (): ReturnType<Raft['boot']> => ({

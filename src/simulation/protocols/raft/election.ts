@@ -1,6 +1,6 @@
 /** How a Raft cluster elects a leader (Ongaro & Ousterhout 2014, §5.2 and §5.4.1). */
-import { send } from '#simulator/effects.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import { send } from '#simulation/simulator/effects.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { startQuorumCheck } from './check-quorum.ts';
 import type { MessageOfKind } from './messages.ts';
 import { sendHeartbeat } from './replication.ts';

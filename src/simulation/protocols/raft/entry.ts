@@ -1,8 +1,8 @@
 /** The catalog entry of Raft, with its invariants and observations. */
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { filterPackets } from '#protocols/kit/families/filter-packets.ts';
-import type { Move } from '#simulator/move.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { assessRaft } from './assess.ts';
 import { causeInRaft } from './cause.ts';
 import { movesOfFigure8 } from './figure-8.ts';

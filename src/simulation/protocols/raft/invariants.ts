@@ -1,7 +1,7 @@
 /** Raft's guarantees (Ongaro & Ousterhout 2014, figure 3), as far as a single world can show them. */
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { World } from '#simulator/world.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import type { LogEntry, Raft, ServerMemory } from './messages.ts';
 
 /** What an invariant needs to know about a server. */

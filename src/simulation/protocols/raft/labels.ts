@@ -1,8 +1,8 @@
 /** The words for what happens in a Raft cluster, and what each server holds. */
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { Cell, Fact, NodeSummary } from '#simulator/node-summary.ts';
-import type { MessageKind } from '#simulator/protocol.ts';
-import { logChange } from '#protocols/kit/families/log-change.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { Cell, Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { MessageKind } from '#simulation/simulator/protocol.ts';
+import { logChange } from '#simulation/protocols/kit/families/log-change.ts';
 import type { LogEntry, Raft, RaftDurable, RaftMessage, RaftVolatile } from './messages.ts';
 
 const values = (entries: readonly LogEntry[]): string => entries.map(({ value }) => value).join(', ');

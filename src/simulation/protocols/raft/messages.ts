@@ -2,7 +2,7 @@
  * What the servers and clients of a Raft cluster send to each other, and what each of them keeps on its disk and in its
  * memory.
  */
-import type { Effect, NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import type { Effect, NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 /** `operation` identifies a client's request (§8). Nothing else shows that two entries come from the same request. */
 export interface LogEntry {

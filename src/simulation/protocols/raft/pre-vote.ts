@@ -6,8 +6,8 @@
  * majority refuses waits for its timer instead of becoming a follower at once, a request for a vote from an older term is
  * refused instead of ignored, and a server that knows its term's leader may still give its unused vote.
  */
-import { send } from '#simulator/effects.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import { send } from '#simulation/simulator/effects.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { isUpToDate, startElection } from './election.ts';
 import type { MessageOfKind } from './messages.ts';
 import { forgetLeader, isQuorum, resetElectionTimer, sendToPeers, termAt, type ServerDraft } from './server.ts';

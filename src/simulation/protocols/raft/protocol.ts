@@ -3,7 +3,7 @@
  * membership changes, snapshots, redirecting clients, and the empty entry of a new leader (§8). There is no state
  * machine either: the committed entries are what it would have applied.
  */
-import type { NodeId } from '#simulator/protocol.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { endQuorumCheck, isInLease } from './check-quorum.ts';
 import { bootClient, stepClient } from './client.ts';
 import { receiveRequestVote, receiveVote, startElection } from './election.ts';

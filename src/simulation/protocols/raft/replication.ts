@@ -2,8 +2,8 @@
  * How a Raft leader copies its log to the followers, and when an entry is committed (Ongaro & Ousterhout 2014, §5.3 and
  * §5.4.2).
  */
-import { send, setTimer } from '#simulator/effects.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import { send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { hearFollower, hearLeader } from './check-quorum.ts';
 import type { LogEntry, MessageOfKind, RaftMessage } from './messages.ts';
 import {

@@ -3,8 +3,8 @@
  * make a server step down, vote and restart a timer, so all of these change one draft of the server, which exists only
  * during the step (docs/decisions/0010).
  */
-import { clearTimer, send, setTimer } from '#simulator/effects.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import { clearTimer, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 import type { LogEntry, Raft, RaftDurable, RaftEffect, RaftMessage, ServerMemory } from './messages.ts';
 
 export interface RaftOptions {

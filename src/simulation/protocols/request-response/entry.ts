@@ -1,7 +1,7 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import type { OperationId } from '#simulator/protocol.ts';
-import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { OperationId } from '#simulation/simulator/protocol.ts';
+import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import {
   totalCharged,
   requestResponse,

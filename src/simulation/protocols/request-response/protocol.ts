@@ -3,10 +3,10 @@
  * the customer asks again. The model leaves out deadlines that are passed along with a request and waits that grow with
  * each attempt.
  */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { Fact, NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface RequestResponseOptions {
   /** How often the client repeats a request before it gives up. */

@@ -1,9 +1,9 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { filterPackets } from '#protocols/kit/families/filter-packets.ts';
-import { eventsOf } from '#simulator/checkers/history.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { sessionViolations, type Guarantee, type SessionEvent } from '#simulator/checkers/sessions.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
+import { eventsOf } from '#simulation/simulator/checkers/history.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { sessionViolations, type Guarantee, type SessionEvent } from '#simulation/simulator/checkers/sessions.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import {
   leader,
   sessionReads,

@@ -3,11 +3,11 @@
  * follower answers first. Each user has a token that says how much they have seen, and a follower that has less does
  * not answer. The model leaves out reads from the leader, and a leader that fails.
  */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { logWords } from '#protocols/kit/families/log-words.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { logWords } from '#simulation/protocols/kit/families/log-words.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface SessionReadsOptions {
   readonly followers: number;

@@ -1,6 +1,6 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { stateBasedEntry } from '#protocols/kit/families/state-based-crdt-entry.ts';
-import type { CrdtProtocol } from '#protocols/kit/families/state-based-crdt.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { stateBasedEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
+import type { CrdtProtocol } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 import { textCrdt, type SharedTextBrokenRule, type TextState, type TextUpdate } from './protocol.ts';
 
 export const sharedTextEntry: CatalogEntry<CrdtProtocol<TextState, TextUpdate>> = stateBasedEntry({

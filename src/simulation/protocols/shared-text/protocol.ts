@@ -3,9 +3,9 @@
  * remembers which word it was written after, so it keeps its position whatever else changes. The model works with whole
  * words, where editors work with characters, and it keeps deleted words forever.
  */
-import type { StateBasedCrdt } from '#protocols/kit/families/state-based-crdt.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 
 export type TextUpdate =
   | { readonly kind: 'write'; readonly word: string; readonly before: string }

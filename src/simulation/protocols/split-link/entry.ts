@@ -1,12 +1,12 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import {
   linearizabilityViolation,
   readsAfterWrites,
   notesOfRegister,
   observationsOfRegister,
-} from '#protocols/kit/families/register-history.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { isCut, noFaults, type RunConfig, type World } from '#simulator/world.ts';
+} from '#simulation/protocols/kit/families/register-history.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { isCut, noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { primary, secondary, splitLink, type PartitionBehavior, type SplitLink } from './protocol.ts';
 
 /** Whether the link between the replicas is cut. */

@@ -7,11 +7,11 @@ import {
   registerRequestSentence,
   type RegisterRequest,
   type RegisterResponse,
-} from '#protocols/kit/families/register-history.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+} from '#simulation/protocols/kit/families/register-history.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 /**
  * What a replica may do if it hears nothing from the other one. With `either`, whoever chooses the moves decides each

@@ -1,9 +1,9 @@
 /** The catalog entry of two-phase commit, with its invariants and observations. */
 import { listed } from '#base/listed.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import type { NodeId } from '#simulator/protocol.ts';
-import { noFaults, type Budget, type RunConfig, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
+import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import {
   coordinator,
   twoPhaseCommit,

@@ -3,10 +3,10 @@
  * others are participants. The model leaves out acknowledgements, which would let the coordinator forget a transaction,
  * and the actual work that is committed.
  */
-import { otherNodes, withNode } from '#protocols/kit/families/node-lists.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { Fact, NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { otherNodes, withNode } from '#simulation/protocols/kit/families/node-lists.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 type Outcome = 'commit' | 'abort';
 export interface TwoPhaseCommitOptions {

@@ -1,7 +1,7 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { stateBasedEntry } from '#protocols/kit/families/state-based-crdt-entry.ts';
-import type { CrdtProtocol, StateBasedCrdt } from '#protocols/kit/families/state-based-crdt.ts';
-import type { World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { stateBasedEntry } from '#simulation/protocols/kit/families/state-based-crdt-entry.ts';
+import type { CrdtProtocol, StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { twoPhaseSet, type SetUpdate, type TwoPhaseSetBrokenRule, type TwoPhaseSetState } from './protocol.ts';
 
 /**

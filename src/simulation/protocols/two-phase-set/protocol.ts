@@ -2,7 +2,7 @@
  * A set in which each element can be removed only once. A removed element leaves a tombstone, so it can never come
  * back.
  */
-import type { StateBasedCrdt } from '#protocols/kit/families/state-based-crdt.ts';
+import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 
 export interface TwoPhaseSetState {
   /** Both lists are sorted. */

@@ -3,9 +3,9 @@
  * added a note to it, which version 1 does not know. To change an order, a version reads the whole document and writes
  * all of it back, unless somebody else has changed it since. The model leaves out changes of the database's own schema.
  */
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { Fact, NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export type TwoVersionsBrokenRule = 'dropsUnknownFields' | 'overwritesNewerOrders';
 

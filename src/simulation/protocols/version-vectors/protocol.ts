@@ -4,10 +4,10 @@
  * number of its own write, its dot. The model leaves out multiple keys, replicas that are removed, and merging siblings
  * without a client.
  */
-import { otherNodes } from '#protocols/kit/families/node-lists.ts';
-import { respond, send, setTimer } from '#simulator/effects.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { NodeId, Protocol } from '#simulator/protocol.ts';
+import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
+import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface VersionVectorsOptions {
   /** With `clientsShareAnId`, all replicas number their writes under the id of node A. */

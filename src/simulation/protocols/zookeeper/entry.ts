@@ -1,8 +1,8 @@
 import { counted } from '#base/counted.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import type { NodeId } from '#simulator/protocol.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { zooKeeperNode, type ZooKeeper, type ZooKeeperBrokenRule, zooKeeperLock } from './protocol.ts';
 
 /** Clients that believe they hold the lock. */

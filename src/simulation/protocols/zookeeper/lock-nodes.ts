@@ -1,6 +1,6 @@
 /** What ZooKeeper stores about the lock: the nodes of the clients, the watches on them, and the sessions that are over. */
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId } from '#simulator/protocol.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 
 export interface ZooKeeperDurable {
   /** The sequence number of the next lock node. */

@@ -3,10 +3,10 @@
  * lock node just before its own. In the model, ZooKeeper is a single server, so no read is stale. The model leaves out
  * the data in lock nodes, and reconnecting to another server.
  */
-import { kindsByName } from '#protocols/kit/families/message-kinds.ts';
-import { clearTimer, respond, send, setTimer } from '#simulator/effects.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { NodeId, OperationId, Protocol } from '#simulator/protocol.ts';
+import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
+import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 import {
   lockNodeOf,
   lockNodesSummary,

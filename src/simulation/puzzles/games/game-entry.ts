@@ -1,7 +1,7 @@
-import type { ExampleOptions, Observations } from '#protocols/kit/catalog-entry.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import type { System } from '#simulator/system.ts';
-import type { ForbiddenMove, Handle, BoardState } from '#simulator/board.ts';
+import type { ExampleOptions, Observations } from '#simulation/protocols/kit/catalog-entry.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import type { System } from '#simulation/simulator/system.ts';
+import type { ForbiddenMove, Handle, BoardState } from '#simulation/simulator/board.ts';
 
 /** What a step draws on the diagram when it is made. A node is given by the index of its column. */
 export type DrawnEvent =

@@ -1,6 +1,6 @@
-import { allKnow, gossipRounds, type GossipRounds, type Tell } from '#protocols/gossip/rounds.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { System } from '#simulator/system.ts';
+import { allKnow, gossipRounds, type GossipRounds, type Tell } from '#simulation/protocols/gossip/rounds.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { System } from '#simulation/simulator/system.ts';
 import type { GameEntry } from './game-entry.ts';
 
 const has = (set: number, node: number): boolean => ((set >> node) & 1) === 1;

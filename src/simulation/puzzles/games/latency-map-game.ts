@@ -1,4 +1,4 @@
-import type { Waits } from '#simulator/board.ts';
+import type { Waits } from '#simulation/simulator/board.ts';
 import type { GameEntry, DrawnEvent } from './game-entry.ts';
 import {
   fromNearestMs,

@@ -4,7 +4,7 @@
  * replicas that answer fastest. The model leaves out faults, processing time, and answers that are occasionally slow.
  */
 import { assert } from '#base/assert.ts';
-import type { System } from '#simulator/system.ts';
+import type { System } from '#simulation/simulator/system.ts';
 
 /** The sites where customers are and where replicas can be placed. */
 export const sites = ['California', 'Virginia', 'Ireland', 'Singapore', 'Tokyo'] as const;

@@ -1,5 +1,5 @@
 import { unreachable } from '#base/assert.ts';
-import type { Cell } from '#simulator/node-summary.ts';
+import type { Cell } from '#simulation/simulator/node-summary.ts';
 import type { GameEntry, DrawnEvent } from './game-entry.ts';
 import {
   figure8,

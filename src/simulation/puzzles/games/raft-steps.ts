@@ -4,7 +4,7 @@
  * and crashes, because a leader that takes no steps is as good as down. It is small enough to search all logs, which
  * the version with single messages is not.
  */
-import type { System } from '#simulator/system.ts';
+import type { System } from '#simulation/simulator/system.ts';
 
 export interface RaftStepsOptions {
   /** At most 9. */

@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { ForbiddenMove, Handle } from '#simulator/board.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { ForbiddenMove, Handle } from '#simulation/simulator/board.ts';
 import type { GameEntry, DrawnEvent } from './game-entry.ts';
 import {
   electionTimeouts,

@@ -3,8 +3,8 @@
  * ends when somebody leads. The model leaves out logs and crashes. It also leaves out refusals, because they bring no
  * vote, and servers learn of newer terms from the vote requests.
  */
-import { search } from '#simulator/search.ts';
-import type { System } from '#simulator/system.ts';
+import { search } from '#simulation/simulator/search.ts';
+import type { System } from '#simulation/simulator/system.ts';
 
 export interface SplitVoteOptions {
   /**

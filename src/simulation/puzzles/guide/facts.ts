@@ -1,9 +1,9 @@
 /** Describes a position in the phrases that a guide tests with `shows` and `lacks`. */
 import type { PositionTest } from '#content/puzzles/puzzle-guide.ts';
-import type { BoardNode } from '#simulator/board.ts';
-import type { CellRow } from '#simulator/node-summary.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
+import type { BoardNode } from '#simulation/simulator/board.ts';
+import type { CellRow } from '#simulation/simulator/node-summary.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { testOf } from '../condition.ts';
 import type { Game } from '../game.ts';

@@ -1,4 +1,4 @@
-import type { BoardMessage, BoardState } from '#simulator/board.ts';
+import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { valuesIn } from '../phrases.ts';
 

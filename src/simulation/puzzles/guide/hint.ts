@@ -1,5 +1,5 @@
 /** Turns a solution in single moves into the tap that a hint points at. */
-import { lastState, replayAll, type Replay } from '#simulator/replay.ts';
+import { lastState, replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { testOf } from '../condition.ts';
 import type { MovePath } from '../play.ts';

@@ -1,6 +1,6 @@
 /** Recognises a guide's mistakes. It never searches or reads a round's truth, so it can't reveal which rounds are impossible. */
 import type { Mistake } from '#content/puzzles/puzzle-guide.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { testOf } from '../condition.ts';
 import { valuesIn, type Values } from '../phrases.ts';

@@ -1,6 +1,6 @@
 /** Decides which moves and messages the board shows. All others are under More. */
 import type { Guide, NamedAction } from '#content/puzzles/puzzle-guide.ts';
-import type { BoardMessage, BoardState, Handle } from '#simulator/board.ts';
+import type { BoardMessage, BoardState, Handle } from '#simulation/simulator/board.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { boardMoves, type BoardMove } from '../board-moves.ts';
 import { testOf } from '../condition.ts';

@@ -1,6 +1,6 @@
 /** Turns a tap into single moves, and finds the taps in a stored run, which only has single moves. */
 import type { Chain, Guide, Mistake, NamedAction } from '#content/puzzles/puzzle-guide.ts';
-import { backTo, lastState, type Replay } from '#simulator/replay.ts';
+import { backTo, lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { testOf } from '../condition.ts';
 import { filledIn, valuesIn } from '../phrases.ts';

@@ -1,7 +1,7 @@
 /** Makes our cards from one note of a package, and a remark for everything that it leaves out. */
 import { type ClozeNode, parseClozes } from '#content/own-cards/clozes.ts';
 import { type CardText, emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
-import type { Instant } from '#scheduling/study-day.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
 import type { FileCard, FileCards, IncomingCard, PartSchedule } from '../file-card.ts';
 import { type FoldedQuestion, foldRemarks, readFoldedQuestion, withFoldsMoved } from '../folded-question.ts';
 import { readField } from '../html-text.ts';

@@ -1,7 +1,7 @@
 /** Translates where a card stands in Anki into our memory and due day. */
-import { LONGEST_INTERVAL_DAYS } from '#scheduling/fuzz.ts';
-import type { ImportedMemory } from '#scheduling/imported-memory.ts';
-import { DAY_MS, type Instant, type StudyDay, studyDayOf } from '#scheduling/study-day.ts';
+import { LONGEST_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
+import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
+import { DAY_MS, type Instant, type StudyDay, studyDayOf } from '#study/scheduling/study-day.ts';
 import { clamp, memoryFrom } from '../other-memory.ts';
 import type { AnkiCard, Collection } from './collection.ts';
 

@@ -1,5 +1,5 @@
 /** Tells JSON from the rows of a table, whose first question may itself be a piece of JSON. */
-import type { TextFile } from '#card-files/markdown/is-markdown.ts';
+import type { TextFile } from '#study/card-files/markdown/is-markdown.ts';
 import { fencedCardsIn } from '../fenced-cards.ts';
 
 const SAMPLE_CHARACTERS = 5000;

@@ -1,6 +1,6 @@
 /** Flattens one card of a JSON file into named cells. */
 import { roleOf } from '../column-names.ts';
-import { isOptionList } from '#card-files/quiz/quiz-names.ts';
+import { isOptionList } from '#study/card-files/quiz/quiz-names.ts';
 import { filledCells } from '../rows.ts';
 import { isContainer, type JsonContainer, type JsonValue, textsIn } from './json-values.ts';
 

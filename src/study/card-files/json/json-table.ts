@@ -4,7 +4,7 @@ import { roleOf } from '../column-names.ts';
 import { commonDeckName } from '../declared-name.ts';
 import { readHeaders } from '../headers.ts';
 import { MOST_COLUMNS, MOST_ROWS, type Pause } from '../limits.ts';
-import { quizItemOf } from '#card-files/quiz/quiz-parser.ts';
+import { quizItemOf } from '#study/card-files/quiz/quiz-parser.ts';
 import type { Remark } from '../remark.ts';
 import { filledCells, type Row } from '../rows.ts';
 import { type CardTable, type TableChoices, tableOf } from '../table.ts';

@@ -1,6 +1,6 @@
 /** Makes a card from what a Markdown file has for it, and a remark for everything of that which it does not show. */
 import { type CardText, emptyCardText, partsOfPrompt, partsOfText } from '#content/own-cards/own-card.ts';
-import type { Instant } from '#scheduling/study-day.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
 import type { FileCard, PartSchedule } from '../file-card.ts';
 import { foldRemarks, readFoldedQuestion, withFoldsMoved } from '../folded-question.ts';
 import { lostWords, wordsOfHtml } from '../lost-words.ts';

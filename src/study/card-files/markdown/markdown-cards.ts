@@ -1,7 +1,7 @@
 /** Reads Markdown files in the style that the learner has chosen, or else in the one that fits each of them. */
 import { groupedBy } from '#base/grouped-by.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import type { Instant } from '#scheduling/study-day.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
 import { commonDeckName } from '../declared-name.ts';
 import type { FileCard, FileCards } from '../file-card.ts';
 import { MOST_CARDS, type Pause } from '../limits.ts';

@@ -1,6 +1,6 @@
 /** Reads the schedules that Obsidian's plug-in keeps in comments, and Logseq in properties. */
-import type { ImportedMemory } from '#scheduling/imported-memory.ts';
-import { DAY_MS, type Instant, studyDayOf } from '#scheduling/study-day.ts';
+import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
+import { DAY_MS, type Instant, studyDayOf } from '#study/scheduling/study-day.ts';
 import { memoryFrom } from '../other-memory.ts';
 import type { Block } from './block.ts';
 

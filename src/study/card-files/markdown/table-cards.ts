@@ -1,7 +1,7 @@
 /** Finds the cards of a file in which each row of a table is one. The heading above a table becomes its tag. */
 import { namesBothSides, type Role, roleOf } from '../column-names.ts';
 import { MOST_COLUMNS } from '../limits.ts';
-import { answerKeysAmong, optionLabelOf } from '#card-files/quiz/quiz-names.ts';
+import { answerKeysAmong, optionLabelOf } from '#study/card-files/quiz/quiz-names.ts';
 import type { Block, Draft } from './block.ts';
 import { cellsOfWideRow } from './row-cells.ts';
 import { tagOfHeading } from './topics.ts';

@@ -1,6 +1,12 @@
 /** Reads the options and the answer key of a multiple-choice question, from a JSON object or a row of a sheet. */
 import { roleOf } from '../column-names.ts';
-import { isContainer, type JsonContainer, type JsonValue, textsIn, valueAt } from '#card-files/json/json-values.ts';
+import {
+  isContainer,
+  type JsonContainer,
+  type JsonValue,
+  textsIn,
+  valueAt,
+} from '#study/card-files/json/json-values.ts';
 import type { Option, QuizItem } from './quiz-item.ts';
 import { answerKeysAmong, compactName, isOptionList, optionLabelOf } from './quiz-names.ts';
 

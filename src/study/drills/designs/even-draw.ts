@@ -1,7 +1,7 @@
 /** Draws questions with two proposals and the good news as their options, so that the options give nothing away. */
 import type { Random } from '#base/random.ts';
 import { oneOf } from '../chance.ts';
-import type { Level } from '#assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-head.ts';
 
 export interface PairedCase {
   /** The ids of the two options, always in the same order. */

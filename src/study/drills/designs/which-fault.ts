@@ -1,5 +1,5 @@
 /** Makes a family that shows a set-up, and asks which of two things can go wrong in it, if either can. */
-import type { Level } from '#assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-head.ts';
 import type { Family } from '../family.ts';
 import { evenDraw, pairsAmong, type PairedCase } from './even-draw.ts';
 import { storedRun } from './stored-run.ts';

@@ -1,5 +1,5 @@
-import { postgresSubject } from '#drills/designs/subjects.ts';
-import { whichFault } from '#drills/designs/which-fault.ts';
+import { postgresSubject } from '#study/drills/designs/subjects.ts';
+import { whichFault } from '#study/drills/designs/which-fault.ts';
 
 export const breakTheFailover = whichFault(
   { id: 'break-the-failover', title: 'What can go wrong in this database?' },

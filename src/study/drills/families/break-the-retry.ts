@@ -1,5 +1,5 @@
-import { retrySubject } from '#drills/designs/subjects.ts';
-import { whichFault } from '#drills/designs/which-fault.ts';
+import { retrySubject } from '#study/drills/designs/subjects.ts';
+import { whichFault } from '#study/drills/designs/which-fault.ts';
 
 export const breakTheRetry = whichFault(
   { id: 'break-the-retry', title: 'Which fault breaks this payment?' },

@@ -1,4 +1,4 @@
-import type { Level } from '#assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-head.ts';
 import { shuffled, type Random } from '#base/random.ts';
 import type { WithMistakes } from '../answers.ts';
 import type { PictureOf } from '#content/figures/picture.ts';

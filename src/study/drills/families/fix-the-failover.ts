@@ -1,5 +1,5 @@
-import { postgresSubject } from '#drills/designs/subjects.ts';
-import { whichChange } from '#drills/designs/which-change.ts';
+import { postgresSubject } from '#study/drills/designs/subjects.ts';
+import { whichChange } from '#study/drills/designs/which-change.ts';
 
 export const fixTheFailover = whichChange(
   { id: 'fix-the-failover', title: 'Which change prevents this data loss?' },

@@ -1,5 +1,5 @@
-import { lockSubject } from '#drills/designs/subjects.ts';
-import { whichChange } from '#drills/designs/which-change.ts';
+import { lockSubject } from '#study/drills/designs/subjects.ts';
+import { whichChange } from '#study/drills/designs/which-change.ts';
 
 const NO_OVERWRITE = 'a former holder must not overwrite a newer write';
 const NO_OVERLAP = 'the two must never work at the same time';

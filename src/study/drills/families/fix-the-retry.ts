@@ -1,5 +1,5 @@
-import { retrySubject } from '#drills/designs/subjects.ts';
-import { whichChange } from '#drills/designs/which-change.ts';
+import { retrySubject } from '#study/drills/designs/subjects.ts';
+import { whichChange } from '#study/drills/designs/which-change.ts';
 
 export const fixTheRetry = whichChange(
   { id: 'fix-the-retry', title: 'Which change makes this retry safe?' },

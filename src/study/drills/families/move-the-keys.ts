@@ -2,7 +2,7 @@ import { listed } from '#base/listed.ts';
 import { shuffled, type Random } from '#base/random.ts';
 import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../answers.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import type { Level } from '#assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-head.ts';
 import type { Family } from '../family.ts';
 
 interface Ring {

@@ -2,7 +2,7 @@ import { listed } from '#base/listed.ts';
 import { shuffled, type Random } from '#base/random.ts';
 import { cellsOf } from '../cells.ts';
 import { between, drawUntil } from '../chance.ts';
-import type { Level } from '#assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-head.ts';
 import type { Family } from '../family.ts';
 import { serverName } from '../server-name.ts';
 

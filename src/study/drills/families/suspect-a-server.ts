@@ -3,7 +3,7 @@ import type { Random } from '#base/random.ts';
 import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../answers.ts';
 import { cellsOf } from '../cells.ts';
 import { between, drawUntil, oneOf } from '../chance.ts';
-import type { Level } from '#assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-head.ts';
 import type { Family } from '../family.ts';
 import { serverName } from '../server-name.ts';
 

@@ -1,5 +1,5 @@
-import { cassandraSubject } from '#drills/designs/subjects.ts';
-import { whichChange } from '#drills/designs/which-change.ts';
+import { cassandraSubject } from '#study/drills/designs/subjects.ts';
+import { whichChange } from '#study/drills/designs/which-change.ts';
 
 const FRESH = 'Reads must see every acknowledged write';
 const REPAIR =

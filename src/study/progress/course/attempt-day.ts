@@ -1,5 +1,5 @@
-import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
-import type { CheckRow, DayRow } from '#progress/projections/rows.ts';
+import { studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
+import type { CheckRow, DayRow } from '#study/progress/projections/rows.ts';
 
 export interface CheckHistory {
   /** The attempts of all modules. */

@@ -1,6 +1,6 @@
 /** The course offers its core puzzles, and the extras are there for whoever looks for them. */
 import type { PuzzleSummary } from '#content/compiled.ts';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 import { puzzleProgress } from './puzzle-progress.ts';
 
 const rankOf = ({ difficulty = Number.MAX_VALUE }: PuzzleSummary): number => difficulty;

@@ -1,7 +1,7 @@
 /** Which sections and checks a learner finished on a given day. */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
+import { studyDayOf, type Instant } from '#study/scheduling/study-day.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { byTurn, type Standing } from './standing.ts';
 
 export type FinishedStep = { readonly module: ModuleSummary; readonly turn: number } & (

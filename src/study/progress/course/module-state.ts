@@ -1,7 +1,7 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { moduleProgress, type ModuleProgress } from './module-progress.ts';
 import { stepInModule, type CourseStep } from './next-step.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
 import type { Standing } from './standing.ts';
 
 export interface ModuleState extends ModuleProgress {

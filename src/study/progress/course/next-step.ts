@@ -1,7 +1,7 @@
 /** Chooses the next step of the course, from what the learner has read and passed. */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { canStillPass } from '#assessment/check-result.ts';
-import type { CheckRow, SectionRow } from '#progress/projections/rows.ts';
+import { canStillPass } from '#study/assessment/check-result.ts';
+import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { byTurn, lastWorkIn, type Standing } from './standing.ts';
 
 export type CourseStep =

@@ -1,8 +1,8 @@
 /** Which of the published incidents the learner has followed to their end, and which one is next. */
 import type { OutageSummary } from '#content/compiled.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import type { PromptRow } from '#progress/projections/rows.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { PromptRow } from '#study/progress/projections/rows.ts';
 
 export interface ListedOutage extends OutageSummary {
   readonly path: string;

@@ -1,5 +1,5 @@
 /** Which extra steps a learner has played. Their answers say so, also those that were given before the steps became extra. */
-import type { PromptRow } from '#progress/projections/rows.ts';
+import type { PromptRow } from '#study/progress/projections/rows.ts';
 
 /** The fragment that opens a section at its first extra step that is not played yet. */
 export const EXTRA_ID = 'extra-steps';

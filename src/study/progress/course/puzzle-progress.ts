@@ -1,6 +1,6 @@
 import type { PuzzleSummary } from '#content/compiled.ts';
 import { REPAIR_ROUND } from '#content/puzzles/repair.ts';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 
 export interface PuzzleProgress {
   /** Whether each round is solved. The repair counts as the last round. */

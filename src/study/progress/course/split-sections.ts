@@ -3,7 +3,7 @@
  * does unless the log also says that the first half was finished by itself.
  */
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { PromptRow, SectionRow } from '#progress/projections/rows.ts';
+import type { PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 
 /** Something is stored under this name once a learner has finished only the first half of the section. */
 export const firstHalfPrompt = (section: string): string => `first-half:${section}`;

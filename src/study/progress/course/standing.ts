@@ -2,7 +2,7 @@
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import { storedName } from '#content/lessons/stored-name.ts';
 import { playedSteps } from './played-steps.ts';
-import type { CheckRow, CourseOrderRow, PromptRow, SectionRow } from '#progress/projections/rows.ts';
+import type { CheckRow, CourseOrderRow, PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { withSecondHalves } from './split-sections.ts';
 
 /** The later the learner has worked on a section or an attempt, the higher its turn, which is at least 1. */

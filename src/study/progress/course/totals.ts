@@ -2,7 +2,7 @@
 import type { OutageSummary, PuzzleSummary } from '#content/compiled.ts';
 import { outagesOf } from './outages.ts';
 import { puzzleProgress } from './puzzle-progress.ts';
-import type { PromptRow, PuzzleRow, SectionRow } from '#progress/projections/rows.ts';
+import type { PromptRow, PuzzleRow, SectionRow } from '#study/progress/projections/rows.ts';
 
 export interface Totals {
   /** Deeper sections count too, but those that were skipped or only covered by a check do not. */

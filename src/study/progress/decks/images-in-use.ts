@@ -1,5 +1,5 @@
 import { imageIdsIn } from '#content/own-cards/card-images.ts';
-import type { WritingRow } from '#progress/writing/writing.ts';
+import type { WritingRow } from '#study/progress/writing/writing.ts';
 
 /** The images that these own cards name, also in a version that waits for a choice. */
 export const imagesNamedBy = (rows: readonly WritingRow[]): ReadonlySet<string> =>

@@ -3,11 +3,11 @@
  * releases record no imports, so theirs are found by the labels on their cards.
  */
 import { checksumOf } from '#base/checksum.ts';
-import type { Instant } from '#scheduling/study-day.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import type { ImportsRow } from '#progress/projections/rows.ts';
-import { inBatches } from '#progress/writing/writing-edits.ts';
-import { IMPORT_FIELD, isPresent, type TextVersion, type WritingRow } from '#progress/writing/writing.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { ImportsRow } from '#study/progress/projections/rows.ts';
+import { inBatches } from '#study/progress/writing/writing-edits.ts';
+import { IMPORT_FIELD, isPresent, type TextVersion, type WritingRow } from '#study/progress/writing/writing.ts';
 
 export interface Import {
   readonly id: string;

@@ -2,9 +2,9 @@
  * Release 1.0.0c shows a formatted card as its Markdown, and its editor keeps that. But when it imports a file again, it
  * overwrites the card with plain text. Such an edit must not take the formatting and the pictures from the other devices.
  */
-import type { EventOf, WritingEdit } from '#progress/log/event.ts';
-import { applyEdit } from '#progress/writing/writing-edits.ts';
-import { MARKUP_FIELD, textOf, type WritingRow } from '#progress/writing/writing.ts';
+import type { EventOf, WritingEdit } from '#study/progress/log/event.ts';
+import { applyEdit } from '#study/progress/writing/writing-edits.ts';
+import { MARKUP_FIELD, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
 
 /** Pictures, and the signs of Markdown that the plain text of an import does not have. */
 const FORMATTING = [/\(image:/, /\]\(|\*\*|\*\w[^*\n]*\*|~~|<\/[a-z]+>|^\|.*\|$|\$[^\s$][^$]*\$/m];

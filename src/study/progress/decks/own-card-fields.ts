@@ -1,6 +1,6 @@
 /** How the text of own cards is stored: as a writing of the kind `ownCard`, whose fields are all strings. */
 import type { CardText } from '#content/own-cards/own-card.ts';
-import { MARKUP_FIELD, textOf, type WritingRow } from '#progress/writing/writing.ts';
+import { MARKUP_FIELD, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
 
 export const cardTextOf = (row: WritingRow): CardText => ({
   markup: textOf(row, MARKUP_FIELD) === 'markdown' ? 'markdown' : '',

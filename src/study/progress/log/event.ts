@@ -2,13 +2,13 @@
  * The events of the log. Each says what happened, in the past tense, and what came of it, so that a replay needs
  * neither the content nor the simulator. To add a kind of event, add a member here and handle it in a reducer.
  */
-import type { Response } from '#assessment/kinds.ts';
-import type { Confidence } from '#assessment/response.ts';
-import type { ImportedMemory } from '#scheduling/imported-memory.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import type { Instant, StudyDay } from '#scheduling/study-day.ts';
+import type { Response } from '#study/assessment/kinds.ts';
+import type { Confidence } from '#study/assessment/response.ts';
+import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import type { Instant, StudyDay } from '#study/scheduling/study-day.ts';
 import type { SettingName } from './settings.ts';
-import type { Texts, WritingKind } from '#progress/writing/writing.ts';
+import type { Texts, WritingKind } from '#study/progress/writing/writing.ts';
 
 export interface EventHead extends Instant {
   /** `device-seq-nonce`. */

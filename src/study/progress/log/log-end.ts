@@ -1,5 +1,5 @@
 /** What a device must know about the end of its log, so that the next events it writes sort after all others. */
-import type { Instant } from '#scheduling/study-day.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
 import type { EventBody, LogEvent, ProgressEvent } from './event.ts';
 import { MOST_EVENTS } from './limits.ts';
 import { type Correction, eventId, latestTick, tickAfter } from './order.ts';

@@ -1,4 +1,4 @@
-import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
+import { studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
 import type { EventHead } from './event.ts';
 
 /** When an event happened. Within a study day, its tick says what came before and after it. */

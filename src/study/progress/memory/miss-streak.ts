@@ -1,5 +1,5 @@
-import type { CardRow } from '#progress/projections/rows.ts';
-import { decodeFirstAnswer } from '#scheduling/first-answers.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { decodeFirstAnswer } from '#study/scheduling/first-answers.ts';
 
 /** How many first answers to these cards were misses since the last day on which any of them was recalled. */
 export function countMissStreak(rows: readonly CardRow[]): number {

@@ -1,10 +1,10 @@
-import type { CardHistory, PastGrade } from '#scheduling/card-history.ts';
-import type { Grade, Memory } from '#scheduling/memory.ts';
-import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import type { Correction } from '#progress/log/order.ts';
-import { advance } from '#progress/projections/projections.ts';
-import { effectiveEvents } from '#progress/projections/replay.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
+import type { CardHistory, PastGrade } from '#study/scheduling/card-history.ts';
+import type { Grade, Memory } from '#study/scheduling/memory.ts';
+import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import type { Correction } from '#study/progress/log/order.ts';
+import { advance } from '#study/progress/projections/projections.ts';
+import { effectiveEvents } from '#study/progress/projections/replay.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
 
 /** A card is rarely graded this often, and a longer table or curve would be hard to read. */
 const MOST_GRADES = 24;

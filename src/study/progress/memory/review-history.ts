@@ -1,6 +1,6 @@
-import type { CardRow } from '#progress/projections/rows.ts';
-import { firstAnswer, HISTORY_DAYS } from '#scheduling/first-answers.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { firstAnswer, HISTORY_DAYS } from '#study/scheduling/first-answers.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 
 export interface ReviewedDay {
   readonly day: StudyDay;

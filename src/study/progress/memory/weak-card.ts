@@ -1,4 +1,4 @@
-import type { CardRow } from '#progress/projections/rows.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
 
 /** Everybody misses a card once. */
 const LEAST_MISSED_DAYS = 2;

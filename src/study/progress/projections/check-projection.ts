@@ -1,8 +1,8 @@
-import { PASS_RIGHT } from '#assessment/check-result.ts';
-import type { EventOf } from '#progress/log/event.ts';
+import { PASS_RIGHT } from '#study/assessment/check-result.ts';
+import type { EventOf } from '#study/progress/log/event.ts';
 import { finishingAnswers } from './finishing-answers.ts';
-import { positionOf } from '#progress/log/log-position.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import { positionOf } from '#study/progress/log/log-position.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 import type { Projection } from './projection.ts';
 import type { CheckRow, LoggedAnswer } from './rows.ts';
 

@@ -1,6 +1,6 @@
-import { memoryDigest } from '#scheduling/card-schedule.ts';
-import { countedMs } from '#scheduling/review-time.ts';
-import type { EventHead, GradeOutcome } from '#progress/log/event.ts';
+import { memoryDigest } from '#study/scheduling/card-schedule.ts';
+import { countedMs } from '#study/scheduling/review-time.ts';
+import type { EventHead, GradeOutcome } from '#study/progress/log/event.ts';
 import type { Projection } from './projection.ts';
 import type { DayRow } from './rows.ts';
 

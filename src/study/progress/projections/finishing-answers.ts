@@ -2,7 +2,7 @@
  * Finds the answers that led to a finish of a check. Two offline devices, or two tabs of an older release, can each answer
  * the same items of one attempt, and their events are mixed in the log.
  */
-import type { EventOf } from '#progress/log/event.ts';
+import type { EventOf } from '#study/progress/log/event.ts';
 import type { LoggedAnswer } from './rows.ts';
 
 type Finish = Pick<EventOf<'checkFinished'>, 'device' | 'right' | 'of'>;

@@ -1,6 +1,6 @@
 /** Applies the schedules that an import has brought. They count as no study, so no day's row changes. */
-import { importedDueDay } from '#scheduling/imported-memory.ts';
-import type { EventOf, ImportedSchedule } from '#progress/log/event.ts';
+import { importedDueDay } from '#study/scheduling/imported-memory.ts';
+import type { EventOf, ImportedSchedule } from '#study/progress/log/event.ts';
 import type { CardRow, OwnDeckRow } from './rows.ts';
 
 /** An event holds hundreds of cards and is applied to the row of each, so searching its list would be quadratic. */

@@ -4,12 +4,12 @@
  */
 import { keyOfOwnCard, ownCardId } from '#content/own-cards/own-card-id.ts';
 import { partsOfPrompt } from '#content/own-cards/own-card.ts';
-import type { EventOf } from '#progress/log/event.ts';
+import type { EventOf } from '#study/progress/log/event.ts';
 import { deckAfterSchedulesImported } from './imported-schedules.ts';
-import { positionOf } from '#progress/log/log-position.ts';
+import { positionOf } from '#study/progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 import type { OwnDeckRow } from './rows.ts';
-import type { Texts } from '#progress/writing/writing.ts';
+import type { Texts } from '#study/progress/writing/writing.ts';
 
 export const ownDeckProjection: Projection<'ownDeck'> = {
   initial: () => ({ groups: [{ version: '', cards: [] }], deleted: [] }),

@@ -1,5 +1,5 @@
-import { studyDayOf } from '#scheduling/study-day.ts';
-import type { EventOf } from '#progress/log/event.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import type { EventOf } from '#study/progress/log/event.ts';
 import type { Projection } from './projection.ts';
 import type { PracticeRow } from './rows.ts';
 

@@ -1,5 +1,5 @@
-import type { Memory } from '#scheduling/memory.ts';
-import type { EventKind, EventOf } from '#progress/log/event.ts';
+import type { Memory } from '#study/scheduling/memory.ts';
+import type { EventKind, EventOf } from '#study/progress/log/event.ts';
 import type { Rows, SubjectKind } from './rows.ts';
 
 /**

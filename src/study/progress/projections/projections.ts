@@ -1,9 +1,9 @@
-import type { Memory } from '#scheduling/memory.ts';
+import type { Memory } from '#study/scheduling/memory.ts';
 import { cardProjection } from './card-projection.ts';
 import { calibrationProjection, checkProjection } from './check-projection.ts';
 import { courseOrderProjection } from './course-order-projection.ts';
 import { dayProjection } from './day-projection.ts';
-import type { ProgressEvent } from '#progress/log/event.ts';
+import type { ProgressEvent } from '#study/progress/log/event.ts';
 import { importsProjection } from './imports-projection.ts';
 import { ownDeckProjection } from './own-deck-projection.ts';
 import { practiceProjection } from './practice-projection.ts';

@@ -1,5 +1,5 @@
-import type { PuzzleTry } from '#progress/log/event.ts';
-import { positionOf } from '#progress/log/log-position.ts';
+import type { PuzzleTry } from '#study/progress/log/event.ts';
+import { positionOf } from '#study/progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 import type { PuzzleRound, PuzzleRow } from './rows.ts';
 

@@ -1,5 +1,5 @@
-import { studyDayOf } from '#scheduling/study-day.ts';
-import { positionOf } from '#progress/log/log-position.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { positionOf } from '#study/progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 
 export const sectionProjection: Projection<'section'> = {

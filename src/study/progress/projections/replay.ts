@@ -2,10 +2,10 @@
  * Computes rows from the log: either all rows in one pass, or the row of one subject from its own events. Both give the
  * same rows as appending the events one by one. Events that this version does not know are skipped.
  */
-import type { Memory } from '#scheduling/memory.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import { type Correction, correctionsIn, inOrder } from '#progress/log/order.ts';
+import type { Memory } from '#study/scheduling/memory.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import { type Correction, correctionsIn, inOrder } from '#study/progress/log/order.ts';
 import { advance } from './projections.ts';
 import type { Rows, Subject, SubjectKind } from './rows.ts';
 import { isKnown, partsOf, subjectsOf } from './subjects.ts';

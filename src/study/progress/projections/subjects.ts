@@ -2,11 +2,11 @@
  * Says which rows an event changes. A row is computed only from the events of its subject, so the log is indexed by
  * these subjects.
  */
-import { answerForms } from '#assessment/response.ts';
-import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
-import type { EventKind, EventOf, LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import { answerForms } from '#study/assessment/response.ts';
+import { studyDayOf, type Instant } from '#study/scheduling/study-day.ts';
+import type { EventKind, EventOf, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import type { Subject, SubjectKind } from './rows.ts';
-import { writingKinds } from '#progress/writing/writing.ts';
+import { writingKinds } from '#study/progress/writing/writing.ts';
 
 type SubjectsOfKind = { readonly [Kind in EventKind]: (event: EventOf<Kind>) => readonly Subject[] };
 

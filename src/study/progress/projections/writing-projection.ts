@@ -1,9 +1,9 @@
-import type { EventOf } from '#progress/log/event.ts';
-import { applyCardEdit } from '#progress/decks/older-card-edits.ts';
+import type { EventOf } from '#study/progress/log/event.ts';
+import { applyCardEdit } from '#study/progress/decks/older-card-edits.ts';
 import type { Projection } from './projection.ts';
-import { applyWholeDeletion, applyWholeSave } from '#progress/writing/whole-saves.ts';
-import { applyEdit } from '#progress/writing/writing-edits.ts';
-import { blankWriting, type WritingKind, type WritingRow } from '#progress/writing/writing.ts';
+import { applyWholeDeletion, applyWholeSave } from '#study/progress/writing/whole-saves.ts';
+import { applyEdit } from '#study/progress/writing/writing-edits.ts';
+import { blankWriting, type WritingKind, type WritingRow } from '#study/progress/writing/writing.ts';
 
 export function afterTextsWritten(row: WritingRow, event: EventOf<'textsWritten'>): WritingRow {
   const edit = event.edits.find(({ key }) => key === row.key);

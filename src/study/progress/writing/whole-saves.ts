@@ -3,7 +3,7 @@
  * a save has changed from the saves before it. Where they leave a doubt, both texts are kept.
  */
 import { checksumOf } from '#base/checksum.ts';
-import type { EventHead } from '#progress/log/event.ts';
+import type { EventHead } from '#study/progress/log/event.ts';
 import { applyEdit } from './writing-edits.ts';
 import { fieldNamesOf, type Texts, type TextVersion, type WholeSave, type WritingRow } from './writing.ts';
 

@@ -1,8 +1,8 @@
 import { counted } from '#base/counted.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import type { BackupModel } from './backup-model.ts';
 import { alsoWords, dateAndTimeWords } from './backup-words.ts';
 import { absentPictureWords } from './picture-words.ts';

@@ -1,16 +1,21 @@
 import { counted } from '#base/counted.ts';
-import type { BackupSummary, RestoreReport } from '#services/backup/backup-service.ts';
-import { type AbsentImages, backupFile, describeFile, restoreFile } from '#services/backup/backup-with-images.ts';
-import { countMissingImages } from '#services/images/missing-images.ts';
-import type { Services } from '#services/services.ts';
-import type { Snapshot } from '#services/snapshots/snapshot.ts';
-import { interruptibly } from '#services/study/interruptible.ts';
+import type { BackupSummary, RestoreReport } from '#device/services/backup/backup-service.ts';
+import {
+  type AbsentImages,
+  backupFile,
+  describeFile,
+  restoreFile,
+} from '#device/services/backup/backup-with-images.ts';
+import { countMissingImages } from '#device/services/images/missing-images.ts';
+import type { Services } from '#device/services/services.ts';
+import type { Snapshot } from '#device/services/snapshots/snapshot.ts';
+import { interruptibly } from '#device/services/study/interruptible.ts';
 import { backupErrorWords, mergeWords, restoreErrorWords, savedWords } from './backup-words.ts';
 import { otherCourseWarning } from './other-course-warning.ts';
 import type { Outcome } from './outcome-notice.tsx';
 import { absentPictureWords, restoredPictureWords } from './picture-words.ts';
-import { saveFile, sendFile } from '#features/files/save-file.ts';
-import { stateOf } from '#features/page/screen-model.ts';
+import { saveFile, sendFile } from '#view/features/files/save-file.ts';
+import { stateOf } from '#view/features/page/screen-model.ts';
 
 /** A file or an earlier copy that the learner has chosen. None of its entries have been added yet. */
 interface ChosenFile extends BackupSummary {

@@ -1,13 +1,13 @@
 import { counted } from '#base/counted.ts';
-import type { BackupError, BackupSummary, RestoreReport } from '#services/backup/backup-service.ts';
-import type { ArchiveError } from '#services/images/image-files.ts';
-import type { ImageError } from '#services/images/image-service.ts';
+import type { BackupError, BackupSummary, RestoreReport } from '#device/services/backup/backup-service.ts';
+import type { ArchiveError } from '#device/services/images/image-files.ts';
+import type { ImageError } from '#device/services/images/image-service.ts';
 import { MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/own-cards/card-images.ts';
-import { LARGEST_BACKUP_BYTES, MOST_EVENTS } from '#progress/log/limits.ts';
-import type { Instant } from '#scheduling/study-day.ts';
-import type { SnapshotReason } from '#services/snapshots/snapshot.ts';
-import { dateWords } from '#features/words/date-words.ts';
-import { storageErrorWords } from '#features/saving/storage-error-words.ts';
+import { LARGEST_BACKUP_BYTES, MOST_EVENTS } from '#study/progress/log/limits.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import type { SnapshotReason } from '#device/services/snapshots/snapshot.ts';
+import { dateWords } from '#view/features/words/date-words.ts';
+import { storageErrorWords } from '#view/features/saving/storage-error-words.ts';
 
 /** How much a log holds, in words that a learner can picture. */
 export const answersAndChanges = (count: number): string => counted(count, 'answer or change', 'answers and changes');

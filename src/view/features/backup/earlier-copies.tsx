@@ -1,5 +1,5 @@
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import type { BackupModel } from './backup-model.ts';
 import { answersAndChanges, dateAndTimeWords, reasonWords } from './backup-words.ts';
 import { SyncWarning } from './sync-warning.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useMemo } from 'preact/hooks';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import { AddQuestion } from './add-question.tsx';
 import { createBackupModel } from './backup-model.ts';
 import { BackupOutcome } from './backup-outcome.tsx';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Button } from '#ui/controls/button.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
 
 interface FileButtonProps {
   readonly children: ComponentChildren;

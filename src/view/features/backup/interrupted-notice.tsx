@@ -5,12 +5,12 @@ import {
   forgetInterruption,
   type Interruption,
   interruption,
-} from '#services/backup/interruptions.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+} from '#device/services/backup/interruptions.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './backup.module.css';
 
 const remedies = {

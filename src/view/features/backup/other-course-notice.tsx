@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { type ForeignShare, foreignShareOf } from '#services/content/foreign-share.ts';
-import { useServices } from '#services/services.ts';
-import { readStanding } from '#services/study/read-standing.ts';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { type ForeignShare, foreignShareOf } from '#device/services/content/foreign-share.ts';
+import { useServices } from '#device/services/services.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 
 type Words = Partial<Record<ForeignShare, string>>;
 

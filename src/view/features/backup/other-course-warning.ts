@@ -1,8 +1,8 @@
-import type { BackupSummary } from '#services/backup/backup-service.ts';
-import { isNameOf, titleIn } from '#services/backup/course-name.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { foreignShareOf } from '#services/content/foreign-share.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import type { BackupSummary } from '#device/services/backup/backup-service.ts';
+import { isNameOf, titleIn } from '#device/services/backup/course-name.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { foreignShareOf } from '#device/services/content/foreign-share.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 
 const LONGEST_TITLE_CHARACTERS = 100;
 

@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
-import type { AbsentImages } from '#services/backup/backup-with-images.ts';
-import type { FileWithImages, StoredImages } from '#services/images/image-files.ts';
+import type { AbsentImages } from '#device/services/backup/backup-with-images.ts';
+import type { FileWithImages, StoredImages } from '#device/services/images/image-files.ts';
 
 /** Goes after what else a file holds, as in "12 cards and 3 pictures". */
 export const andPictures = (count: number): string => (count > 0 ? ` and ${counted(count, 'image')}` : '');

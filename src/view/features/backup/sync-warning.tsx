@@ -1,4 +1,4 @@
-import { useServices } from '#services/services.ts';
+import { useServices } from '#device/services/services.ts';
 
 /** Says before a restore what sync means for undoing it. */
 export function SyncWarning() {

@@ -1,9 +1,9 @@
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { sidesOf } from '#content/own-cards/own-card-sides.ts';
-import { Prose } from '#figures/prose.tsx';
-import type { CardWords } from '#services/cards/study-card.ts';
-import { hiddenBlank } from '#ui/text/markup.tsx';
-import { moveFocus } from '#ui/layout/focus.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import type { CardWords } from '#device/services/cards/study-card.ts';
+import { hiddenBlank } from '#view/ui/text/markup.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 import styles from './card-face.module.css';
 import { CardFigure } from './card-figure.tsx';
 import { OwnText } from './own-text.tsx';

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { CardWords } from '#services/cards/study-card.ts';
-import { useServices } from '#services/services.ts';
-import { allStyles } from '#ui/styles/stylesheets.ts';
+import type { CardWords } from '#device/services/cards/study-card.ts';
+import { useServices } from '#device/services/services.ts';
+import { allStyles } from '#view/ui/styles/stylesheets.ts';
 
 interface CardFigureProps {
   readonly card: CardWords;
@@ -24,7 +24,7 @@ function LoadedFigure({ id, isShown, scrolls }: Omit<CardFigureProps, 'card'> & 
   const { content } = useServices();
   const [drawn, setDrawn] = useState<VNode | null>(null);
   useEffect(() => {
-    Promise.all([content.cardFigures(), import('#figures/pictures/answer-figure.tsx'), allStyles()]).then(
+    Promise.all([content.cardFigures(), import('#view/figures/pictures/answer-figure.tsx'), allStyles()]).then(
       ([{ [id]: figure }, { DrawnAnswer }]) =>
         setDrawn(figure ? <DrawnAnswer figure={figure} scrolls={scrolls} /> : null),
       // The answer is complete without its figure.

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { imageUrlOf } from '#services/images/image-url.ts';
-import { useServices } from '#services/services.ts';
-import { Dialog } from '#ui/controls/dialog.tsx';
+import { imageUrlOf } from '#device/services/images/image-url.ts';
+import { useServices } from '#device/services/services.ts';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
 import css from './card-image.module.css';
 import { hasNoWidth, type ImageLook, lookOf } from './image-look.ts';
 

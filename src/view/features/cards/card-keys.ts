@@ -1,5 +1,5 @@
-import type { Shortcuts } from '#ui/controls/shortcuts.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import type { Shortcuts } from '#view/ui/controls/shortcuts.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
 
 export interface CardActions {
   readonly isShown: boolean;

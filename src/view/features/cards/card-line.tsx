@@ -1,9 +1,9 @@
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { markupNodes } from '#content/text/markup.ts';
 import { sidesOf } from '#content/own-cards/own-card-sides.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import { type StudyCard, shownWords } from '#services/cards/study-card.ts';
-import { directionOf } from '#ui/text/direction.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { type StudyCard, shownWords } from '#device/services/cards/study-card.ts';
+import { directionOf } from '#view/ui/text/direction.ts';
 
 const LONGEST_LINE = 200;
 

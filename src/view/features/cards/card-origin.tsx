@@ -1,12 +1,12 @@
 import { nounFor } from '#base/counted.ts';
 import type { Source } from '#content/reference/source.ts';
 import { majorOf } from '#content/revision.ts';
-import { isWordingOutdated } from '#progress/writing/card-wording.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import type { StudyCard } from '#services/cards/study-card.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { SourceLine } from '#ui/text/source-line.tsx';
+import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import type { StudyCard } from '#device/services/cards/study-card.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { SourceLine } from '#view/ui/text/source-line.tsx';
 import styles from './card-face.module.css';
 import { EarlierWording } from './earlier-wording.tsx';
 

@@ -1,6 +1,6 @@
 import { useId } from 'preact/hooks';
 import type { Deck } from '#content/compiled.ts';
-import css from '#ui/controls/select.module.css';
+import css from '#view/ui/controls/select.module.css';
 
 interface ChoiceFieldProps {
   readonly label: string;

@@ -1,7 +1,7 @@
 import type { Ref, VNode } from 'preact';
-import { LengthNotice } from '#features/writing/length-notice.tsx';
-import { tooLongWords } from '#features/writing/text-length.ts';
-import { tidiedName } from '#progress/decks/deck-naming.ts';
+import { LengthNotice } from '#view/features/writing/length-notice.tsx';
+import { tooLongWords } from '#view/features/writing/text-length.ts';
+import { tidiedName } from '#study/progress/decks/deck-naming.ts';
 
 const LONGEST_DECK_NAME_CHARACTERS = 80;
 

@@ -1,8 +1,8 @@
 import { counted } from '#base/counted.ts';
-import { tagsIn } from '#progress/decks/own-card-fields.ts';
-import type { Draft } from '#services/device/drafts.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { tagsIn } from '#study/progress/decks/own-card-fields.ts';
+import type { Draft } from '#device/services/device/drafts.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './card-forms.module.css';
 import type { OwnCardDraft } from './use-own-card-draft.ts';
 

@@ -1,7 +1,7 @@
 import { majorOf } from '#content/revision.ts';
-import { isWordingOutdated } from '#progress/writing/card-wording.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import type { StudyCard } from '#services/cards/study-card.ts';
+import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import type { StudyCard } from '#device/services/cards/study-card.ts';
 
 /** The learner's wording of a card whose question the course has changed since. The card itself shows the new one. */
 export function EarlierWording({ card, row }: { readonly card: StudyCard; readonly row: CardRow | undefined }) {

@@ -1,17 +1,17 @@
 import { useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { partsOfText } from '#content/own-cards/own-card.ts';
-import { missingPartWords } from '#features/page/missing-part.tsx';
-import type { CardRow } from '#progress/projections/rows.ts';
-import type { StudyCard } from '#services/cards/study-card.ts';
-import { fileWithImages } from '#services/images/image-files.ts';
-import { type Services, useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { backupErrorWords } from '#features/backup/backup-words.ts';
-import type { Outcome } from '#features/backup/outcome-notice.tsx';
-import { andPictures, missingPictureWords, UNPACK_FOR_ANKI } from '#features/backup/picture-words.ts';
-import { saveFile } from '#features/files/save-file.ts';
+import { missingPartWords } from '#view/features/page/missing-part.tsx';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import type { StudyCard } from '#device/services/cards/study-card.ts';
+import { fileWithImages } from '#device/services/images/image-files.ts';
+import { type Services, useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
+import { andPictures, missingPictureWords, UNPACK_FOR_ANKI } from '#view/features/backup/picture-words.ts';
+import { saveFile } from '#view/features/files/save-file.ts';
 import styles from './card-forms.module.css';
 
 export interface ExportDialogProps {
@@ -74,7 +74,7 @@ async function saveCards(
   cards: readonly StudyCard[],
   rows: ReadonlyMap<string, CardRow>,
 ): Promise<Outcome | null> {
-  const exporter = await import('#services/cards/card-export.ts').catch(() => null);
+  const exporter = await import('#device/services/cards/card-export.ts').catch(() => null);
   if (!exporter) return { isGood: false, words: await missingPartWords(device, NOT_LOADED) };
   const exported = exporter.exportCards(cards, rows);
   let text = '';

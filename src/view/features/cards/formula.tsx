@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { WordRun } from '#content/own-cards/own-card-sides.ts';
-import { classNames } from '#ui/styles/class-names.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import css from './formatted-text.module.css';
 import { formulaWords } from './formula-words.ts';
 import type { GAP_COLOUR, mathOf } from './formulas.ts';

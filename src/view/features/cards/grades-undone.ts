@@ -1,5 +1,5 @@
-import type { EventBody, LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 
 const isGrade = (event: LogEvent): event is Extract<ProgressEvent, { kind: 'cardGraded' }> =>
   event.kind === 'cardGraded';

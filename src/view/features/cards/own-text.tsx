@@ -2,10 +2,10 @@ import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { looksLikeCode } from '#content/own-cards/looks-like-code.ts';
 import type { WordRun, Stretch } from '#content/own-cards/own-card-sides.ts';
-import { classNames } from '#ui/styles/class-names.ts';
-import { directionOf } from '#ui/text/direction.ts';
-import { hiddenBlank } from '#ui/text/markup.tsx';
-import { allStyles } from '#ui/styles/stylesheets.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { directionOf } from '#view/ui/text/direction.ts';
+import { hiddenBlank } from '#view/ui/text/markup.tsx';
+import { allStyles } from '#view/ui/styles/stylesheets.ts';
 import styles from './card-face.module.css';
 import type * as formatted from './formatted-text.tsx';
 

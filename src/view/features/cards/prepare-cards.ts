@@ -1,5 +1,5 @@
 import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
-import type { StudyCard } from '#services/cards/study-card.ts';
+import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { loadFormatting } from './own-text.tsx';
 
 /** Loads what these cards need to be shown, ahead of their turn. For plain cards that is nothing. */

@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Item } from '#content/questions/item.ts';
-import { IconButton } from '#ui/controls/icon-button.tsx';
-import { MenuDialog } from '#ui/controls/menu-dialog.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { MenuDialog } from '#view/ui/controls/menu-dialog.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import { useCardDialog } from './use-card-dialog.tsx';
 
 /** Lets the learner report an answered question, or make a card of one that they missed. */

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import { Button } from '#ui/controls/button.tsx';
-import { KeyHint } from '#ui/controls/key-hint.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { KeyHint } from '#view/ui/controls/key-hint.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { type CardActions, cardKeys } from './card-keys.ts';
 
 /** The buttons and keys of a card that is either missed or known. */

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { siteOrigin } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { copied } from '#ui/controls/copy-button.tsx';
-import { saveFile } from '#features/files/save-file.ts';
-import { DiscardButton, DraftNotice } from '#features/writing/draft-controls.tsx';
-import { useFormDraft } from '#features/writing/use-form-draft.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { siteOrigin } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { copied } from '#view/ui/controls/copy-button.tsx';
+import { saveFile } from '#view/features/files/save-file.ts';
+import { DiscardButton, DraftNotice } from '#view/features/writing/draft-controls.tsx';
+import { useFormDraft } from '#view/features/writing/use-form-draft.ts';
 import { mistakeReport, reportAddress } from './mistake-text.ts';
 
 interface ReportFormProps {

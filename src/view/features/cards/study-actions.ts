@@ -2,12 +2,12 @@
 import { counted, nounFor } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { formatReviewSize, STUDY_MORE, taskWords } from '#features/day/step-words.ts';
-import { reviewForMore } from '#planner/review.ts';
-import { type CardFilter, filterCards, queryOfFilter } from '#services/cards/card-filter.ts';
-import type { CardList, ListedCard } from '#services/cards/card-list.ts';
-import { openReview } from '#planner/plan.ts';
-import { reviewOfFilter } from '#services/cards/read-filtered-review.ts';
+import { formatReviewSize, STUDY_MORE, taskWords } from '#view/features/day/step-words.ts';
+import { reviewForMore } from '#study/planner/review.ts';
+import { type CardFilter, filterCards, queryOfFilter } from '#device/services/cards/card-filter.ts';
+import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
+import { openReview } from '#study/planner/plan.ts';
+import { reviewOfFilter } from '#device/services/cards/read-filtered-review.ts';
 
 export interface StudyAction {
   /** Only `review` is part of today's plan. */

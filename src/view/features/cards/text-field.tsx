@@ -1,5 +1,5 @@
 import type { Ref } from 'preact';
-import { directionOf } from '#ui/text/direction.ts';
+import { directionOf } from '#view/ui/text/direction.ts';
 
 interface TextFieldProps {
   readonly label: string;

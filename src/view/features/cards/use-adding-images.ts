@@ -1,11 +1,11 @@
 import { useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
-import type { ImageFileError } from '#services/images/image-service.ts';
-import { LARGEST_PICKED_BYTES, pickedImage } from '#services/images/picked-image.ts';
-import { removeUnusedImages } from '#services/images/unused-images.ts';
-import { useServices } from '#services/services.ts';
-import { backupErrorWords, megabytes } from '#features/backup/backup-words.ts';
+import type { ImageFileError } from '#device/services/images/image-service.ts';
+import { LARGEST_PICKED_BYTES, pickedImage } from '#device/services/images/picked-image.ts';
+import { removeUnusedImages } from '#device/services/images/unused-images.ts';
+import { useServices } from '#device/services/services.ts';
+import { backupErrorWords, megabytes } from '#view/features/backup/backup-words.ts';
 
 const refusals: Readonly<Record<ImageFileError['kind'], string>> = {
   'not-an-image': 'is damaged, or isn’t an image this browser can read. PNG, JPEG, GIF, WebP and SVG work everywhere.',

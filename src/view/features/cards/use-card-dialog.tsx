@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import type { CardTask } from './card-dialog.tsx';
 
 const load = async () => (await import('./card-dialog.tsx')).CardDialog;

@@ -1,8 +1,8 @@
 import { checksumOf } from '#base/checksum.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import type { WritingRow } from '#progress/writing/writing.ts';
-import { takeOlderDraft } from '#services/device/drafts.ts';
-import { useFormDraft, type FormDraft } from '#features/writing/use-form-draft.ts';
+import type { WritingRow } from '#study/progress/writing/writing.ts';
+import { takeOlderDraft } from '#device/services/device/drafts.ts';
+import { useFormDraft, type FormDraft } from '#view/features/writing/use-form-draft.ts';
 import { asTyped } from './card-draft.ts';
 
 export interface OwnCardDraft {

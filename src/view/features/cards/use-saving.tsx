@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'preact/hooks';
-import type { EventBody } from '#progress/log/event.ts';
-import { useServices } from '#services/services.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { useServices } from '#device/services/services.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 
 /** Saves what a dialog has collected. If that fails, `notice` says why and offers to try again. */
 export function useSaving() {

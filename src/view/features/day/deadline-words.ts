@@ -1,8 +1,8 @@
 /** What Today and Settings say about a deadline. It's all counted, and nothing is forecast. */
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
-import { dayWords } from '#features/words/date-words.ts';
-import type { Deadline } from '#planner/deadline.ts';
+import { dayWords } from '#view/features/words/date-words.ts';
+import type { Deadline } from '#study/planner/deadline.ts';
 
 export function formatStepsLeft({ module, steps, stepsAhead, perDay, nextDay }: Deadline): string {
   if (steps.length === 0) return module ? 'You’ve finished the module.' : 'You’ve passed every check.';

@@ -1,4 +1,4 @@
-import type { Redo } from '#planner/redo.ts';
+import type { Redo } from '#study/planner/redo.ts';
 import type { Way } from './step-words.ts';
 
 export interface RedoOffer extends Way {

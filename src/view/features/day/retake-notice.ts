@@ -1,6 +1,6 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Day } from '#planner/day.ts';
-import { findRetakeTime, type RetakeTime } from '#planner/retake-time.ts';
+import type { Day } from '#study/planner/day.ts';
+import { findRetakeTime, type RetakeTime } from '#study/planner/retake-time.ts';
 
 const endings: Readonly<Record<RetakeTime, string>> = {
   afterReading: 'once you’ve read the module’s remaining sections',

@@ -1,7 +1,7 @@
 import { counted } from '#base/counted.ts';
-import type { Collection } from '#planner/collection.ts';
-import { openReview, planOf } from '#planner/plan.ts';
-import { dayWords } from '#features/words/date-words.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import { openReview, planOf } from '#study/planner/plan.ts';
+import { dayWords } from '#view/features/words/date-words.ts';
 import { formatReviewSize } from './step-words.ts';
 
 /** When the `upcomingReview` is, and how long it takes. Empty if there is none. */

@@ -1,8 +1,8 @@
-import { keepLoading, latestLoad, stateOf, useWatched } from '#features/page/screen-model.ts';
-import type { Day } from '#planner/day.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { Services } from '#services/services.ts';
-import { readToday } from '#services/study/read-day.ts';
+import { keepLoading, latestLoad, stateOf, useWatched } from '#view/features/page/screen-model.ts';
+import type { Day } from '#study/planner/day.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { Services } from '#device/services/services.ts';
+import { readToday } from '#device/services/study/read-day.ts';
 
 /** The day as Today would show it now. It is `undefined` while it loads, and `null` if the log is empty or cannot be read. */
 export const useDay = (): Day | null | undefined => useWatched(createDayModel).state.value.day;

@@ -1,11 +1,11 @@
 /** Where the endings lead. The main button follows the day's plan, and endings inside the course also offer its next step. */
 import type { VNode } from 'preact';
-import type { Day } from '#planner/day.ts';
-import { minutesForStep } from '#planner/tasks.ts';
-import { successorOf, type CourseStep } from '#progress/course/next-step.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
+import type { Day } from '#study/planner/day.ts';
+import { minutesForStep } from '#study/planner/tasks.ts';
+import { successorOf, type CourseStep } from '#study/progress/course/next-step.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
 import { stepWords, taskWords, type Way } from './step-words.ts';
 import css from './way-on.module.css';
 

@@ -1,6 +1,6 @@
 /** Hands a backup or an export to the learner. A screen may only report success after one of these functions has. */
-import type { DeviceService } from '#services/device/device-service.ts';
-import { isInstalledOnIos, shareFile } from '#services/device/share-sheet.ts';
+import type { DeviceService } from '#device/services/device/device-service.ts';
+import { isInstalledOnIos, shareFile } from '#device/services/device/share-sheet.ts';
 
 /**
  * Downloads a file or, in the installed app on iOS, opens the share sheet. Resolves with false if the learner cancels.

@@ -1,9 +1,9 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { shareFile } from '#services/device/share-sheet.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { useFocus } from '#ui/layout/focus.ts';
+import { shareFile } from '#device/services/device/share-sheet.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { useFocus } from '#view/ui/layout/focus.ts';
 
 /** A file for which the share sheet didn't open. */
 interface UnsavedFile {

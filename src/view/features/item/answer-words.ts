@@ -1,5 +1,5 @@
 /** What a question says about the answer that the learner has given. */
-import type { Marked } from '#assessment/response.ts';
+import type { Marked } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
 import { plainText } from '#content/text/markup.ts';
 import type { Reasons } from './drawn-kind.ts';

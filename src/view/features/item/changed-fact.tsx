@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Twin } from '#content/questions/item.ts';
-import { PictureView } from '#figures/pictures/picture-view.tsx';
-import type { ShownTarget } from '#figures/pictures/targets.tsx';
-import { Prose } from '#figures/prose.tsx';
-import { AnswerFold } from '#ui/answers/other-options.tsx';
+import { PictureView } from '#view/figures/pictures/picture-view.tsx';
+import type { ShownTarget } from '#view/figures/pictures/targets.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { AnswerFold } from '#view/ui/answers/other-options.tsx';
 import { withoutStop } from './answer-words.ts';
 import styles from './item.module.css';
 

@@ -1,4 +1,4 @@
-import type { Confidence } from '#assessment/response.ts';
+import type { Confidence } from '#study/assessment/response.ts';
 
 export const confidenceWords: Readonly<Record<Confidence, string>> = {
   guess: 'Guess',

@@ -1,6 +1,6 @@
-import type { Response } from '#assessment/kinds.ts';
-import type { AnswerForms } from '#assessment/response.ts';
-import { numberText } from '#ui/controls/number-typed.ts';
+import type { Response } from '#study/assessment/kinds.ts';
+import type { AnswerForms } from '#study/assessment/response.ts';
+import { numberText } from '#view/ui/controls/number-typed.ts';
 
 /** An answer while it is being put together. It has the same shape for every kind of item. */
 export interface AnswerDraft {

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import type { ShownParts } from '#assessment/item-rules.ts';
-import type { AnswerForm } from '#assessment/response.ts';
+import type { ShownParts } from '#study/assessment/item-rules.ts';
+import type { AnswerForm } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { AnswerDraft } from './draft.ts';
 

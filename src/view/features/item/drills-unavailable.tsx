@@ -1,5 +1,5 @@
-import { MissingPart } from '#features/page/missing-part.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { MissingPart } from '#view/features/page/missing-part.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 
 export function DrillsUnavailable() {
   return (

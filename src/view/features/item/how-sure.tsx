@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
-import { confidences, type Confidence } from '#assessment/response.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { KeyHint } from '#ui/controls/key-hint.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
-import { moveFocus } from '#ui/layout/focus.ts';
-import { Foot } from '#ui/layout/foot.tsx';
+import { confidences, type Confidence } from '#study/assessment/response.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { KeyHint } from '#view/ui/controls/key-hint.tsx';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { Foot } from '#view/ui/layout/foot.tsx';
 import { confidenceWords } from './confidence-words.ts';
 import styles from './how-sure.module.css';
 

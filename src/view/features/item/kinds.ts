@@ -1,7 +1,7 @@
 /** How each kind of item is drawn. docs/how-to/add-a-kind-of-question.md says how to add one. */
-import type { ItemKind } from '#assessment/item-rules.ts';
-import type { AnswerTo, Response } from '#assessment/kinds.ts';
-import type { AnswerForm } from '#assessment/response.ts';
+import type { ItemKind } from '#study/assessment/item-rules.ts';
+import type { AnswerTo, Response } from '#study/assessment/kinds.ts';
+import type { AnswerForm } from '#study/assessment/response.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';
 import type { AnswerDraft } from './draft.ts';
 import type { DrawnKind } from './drawn-kind.ts';

@@ -1,6 +1,6 @@
-import type { ShownParts } from '#assessment/item-rules.ts';
-import type { Response } from '#assessment/kinds.ts';
-import type { Confidence, Marked } from '#assessment/response.ts';
+import type { ShownParts } from '#study/assessment/item-rules.ts';
+import type { Response } from '#study/assessment/kinds.ts';
+import type { Confidence, Marked } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { AnswerDraft } from './draft.ts';
 

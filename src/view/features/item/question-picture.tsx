@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
-import { optionsAsRows } from '#assessment/arrange-parts.ts';
+import { optionsAsRows } from '#study/assessment/arrange-parts.ts';
 import type { Item } from '#content/questions/item.ts';
-import { isTable } from '#figures/pictures/lay-out.ts';
-import { PictureView } from '#figures/pictures/picture-view.tsx';
-import { logWords } from '#figures/pictures/table-words.ts';
-import type { ShownTarget } from '#figures/pictures/targets.tsx';
+import { isTable } from '#view/figures/pictures/lay-out.ts';
+import { PictureView } from '#view/figures/pictures/picture-view.tsx';
+import { logWords } from '#view/figures/pictures/table-words.ts';
+import type { ShownTarget } from '#view/figures/pictures/targets.tsx';
 import type { AnswerProps } from './drawn-kind.ts';
 import { drawnKindOf } from './kinds.ts';
 

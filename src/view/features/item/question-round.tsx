@@ -1,7 +1,7 @@
 /** What checks, mixed questions and drills show around their questions. */
 import type { ComponentProps } from 'preact';
-import { Beads } from '#ui/drawing/beads.tsx';
-import { Milestone } from '#ui/layout/milestone.tsx';
+import { Beads } from '#view/ui/drawing/beads.tsx';
+import { Milestone } from '#view/ui/layout/milestone.tsx';
 import styles from './item.module.css';
 
 interface QuestionBeadsProps {

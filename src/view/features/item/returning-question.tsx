@@ -1,5 +1,5 @@
-import { whenMissReturns } from '#planner/returns.ts';
-import { useCollection } from '#features/memory/use-collection.ts';
+import { whenMissReturns } from '#study/planner/returns.ts';
+import { useCollection } from '#view/features/memory/use-collection.ts';
 import { UnscoredQuestion, type UnscoredQuestionProps } from './unscored-question.tsx';
 
 /** An unscored question that says after a miss when it comes back. `onMissed` has to write the miss to the log. */

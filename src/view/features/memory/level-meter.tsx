@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { strengths, type ConceptLevel } from '#progress/memory/concept-level.ts';
+import { strengths, type ConceptLevel } from '#study/progress/memory/concept-level.ts';
 import css from './level-meter.module.css';
 import { levelWords } from './memory-words.ts';
 

@@ -1,5 +1,5 @@
 import { nounFor } from '#base/counted.ts';
-import type { Totals } from '#progress/course/totals.ts';
+import type { Totals } from '#study/progress/course/totals.ts';
 import css from './totals-row.module.css';
 
 /** What the learner has done so far. A count appears once it is more than zero, but not alone, where it looks stray. */

@@ -1,8 +1,8 @@
-import type { Collection } from '#planner/collection.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { Services } from '#services/services.ts';
-import { keepLoading, latestLoad, stateOf, useWatched } from '#features/page/screen-model.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { Services } from '#device/services/services.ts';
+import { keepLoading, latestLoad, stateOf, useWatched } from '#view/features/page/screen-model.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 
 /**
  * Today's collection, kept up to date, for a screen that says when something comes back. It is `null` while the log or the

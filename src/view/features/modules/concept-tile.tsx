@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { plainText } from '#content/text/markup.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { Tile } from '#ui/drawing/tile.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { Tile } from '#view/ui/drawing/tile.tsx';
 
 interface ConceptTileProps {
   readonly concept: Pick<Concept, 'id' | 'name' | 'meaning' | 'drawing'>;

@@ -1,8 +1,8 @@
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
-import { EXTRA_ID } from '#progress/course/played-steps.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { Standing } from '#progress/course/standing.ts';
+import { EXTRA_ID } from '#study/progress/course/played-steps.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { Standing } from '#study/progress/course/standing.ts';
 
 /** For each finished or known section with unplayed extra steps: how many they are, and where its link leads. */
 export type ExtraOffers = ReadonlyMap<string, { readonly count: number; readonly fragment: string }>;

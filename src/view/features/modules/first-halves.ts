@@ -1,6 +1,6 @@
 import type { SectionSummary } from '#content/compiled.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import { firstHalfPrompt } from '#progress/course/split-sections.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { firstHalfPrompt } from '#study/progress/course/split-sections.ts';
 
 /** What has to be written when unread sections are finished or skipped, so that their second halves stay unread. */
 export const firstHalvesEnded = (sections: readonly SectionSummary[], ended: readonly string[]): readonly EventBody[] =>

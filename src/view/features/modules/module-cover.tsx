@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { ModuleState } from '#progress/course/module-state.ts';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import type { ModuleState } from '#study/progress/course/module-state.ts';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { CheckRing, checkWords } from './check-ring.tsx';
 import css from './module-cover.module.css';
 

@@ -1,12 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { counted } from '#base/counted.ts';
 import type { Drawings, ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import type { ModuleState } from '#progress/course/module-state.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
-import { WORD_GAP } from '#ui/text/word-gap.ts';
-import { pathOfStep } from '#progress/course/next-step.ts';
+import type { ModuleState } from '#study/progress/course/module-state.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { pathOfStep } from '#study/progress/course/next-step.ts';
 import { CheckRing, checkWords } from './check-ring.tsx';
 import type { ExtraOffers } from './extra-offers.ts';
 import css from './section-list.module.css';

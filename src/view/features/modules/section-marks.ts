@@ -1,5 +1,5 @@
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import type { Standing } from '#progress/course/standing.ts';
+import type { Standing } from '#study/progress/course/standing.ts';
 
 export type SectionMark = 'new' | 'open' | 'read' | 'known';
 

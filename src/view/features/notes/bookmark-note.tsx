@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isPresent } from '#progress/writing/writing.ts';
-import { useWriting, type Writing } from '#features/writing/use-writing.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { isPresent } from '#study/progress/writing/writing.ts';
+import { useWriting, type Writing } from '#view/features/writing/use-writing.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import type { Note, NotePlace } from './note.ts';
 import { NoteField, typeNote } from './note-field.tsx';
 import styles from './note.module.css';

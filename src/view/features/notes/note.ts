@@ -2,8 +2,8 @@
  * A note belongs to a paragraph, or answers the question at the end of a section. It keeps a copy of the words that it
  * is about, so it still makes sense after the course has changed, and can be listed without loading any section.
  */
-import { isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
-import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+import { isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
 
 /** What a note is about. Its key is `section#block`. */
 export interface NotePlace {

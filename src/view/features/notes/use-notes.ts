@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
-import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { keepLoading, useWatched } from '#features/page/screen-model.ts';
+import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { keepLoading, useWatched } from '#view/features/page/screen-model.ts';
 import { notesIn, type Note } from './note.ts';
 
 /** The learner's notes, which are `null` until the log has been read. */

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { CopyButton } from '#ui/controls/copy-button.tsx';
+import { CopyButton } from '#view/ui/controls/copy-button.tsx';
 import page from './board-page.module.css';
 
 interface CopyLinkProps {

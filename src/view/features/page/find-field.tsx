@@ -1,7 +1,7 @@
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import styles from './find-field.module.css';
 
 interface FindFieldProps {

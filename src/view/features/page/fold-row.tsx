@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import css from './fold-row.module.css';
 
 interface FoldRowProps {

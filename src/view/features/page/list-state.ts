@@ -1,8 +1,8 @@
 /** What a list keeps in its history entry, so that it comes back as it was left. The router keeps folds, scroll and focus. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { EntryKey } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
+import type { EntryKey } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 
 const FIND_WORDS: EntryKey<string> = { name: 'findWords' };
 

@@ -1,7 +1,7 @@
 /** Many hosts delete the files of a version when they publish the next one. A better connection does not help then. */
 import { useEffect, useState } from 'preact/hooks';
-import type { DeviceService } from '#services/device/device-service.ts';
-import { useServices } from '#services/services.ts';
+import type { DeviceService } from '#device/services/device/device-service.ts';
+import { useServices } from '#device/services/services.ts';
 
 const REPLACED =
   'A new version of Quorum has been published, so this version can no longer download the part it needs here. Choose “Update now” when it appears, or reload the page, and then try again. Your progress is safe.';

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import { href } from '#services/device/navigation-service.ts';
-import { Icon } from '#ui/styles/icon.tsx';
-import { ScreenHeader } from '#ui/layout/screen-header.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';
 import styles from './page-header.module.css';
 
 interface PageHeaderProps {

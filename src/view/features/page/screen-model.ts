@@ -1,9 +1,9 @@
 /** What the models of the screens have in common. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import type { SubjectKind } from '#progress/projections/rows.ts';
-import { onTimePassed } from '#services/device/time-passed.ts';
-import { useServices, type Services } from '#services/services.ts';
+import type { SubjectKind } from '#study/progress/projections/rows.ts';
+import { onTimePassed } from '#device/services/device/time-passed.ts';
+import { useServices, type Services } from '#device/services/services.ts';
 
 /** Creates the signal of a model, and a function that replaces some of its fields. */
 export function stateOf<State extends object>(initial: State) {

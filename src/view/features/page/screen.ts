@@ -1,5 +1,5 @@
 import type { ComponentType } from 'preact';
-import type { ContentService } from '#services/content/content-service.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
 
 /** The values of a route's `:names`. */
 export type Params = Readonly<Record<string, string>>;

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
-import { fullHref } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { CopyButton } from '#ui/controls/copy-button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
+import { fullHref } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { CopyButton } from '#view/ui/controls/copy-button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
 import page from './board-page.module.css';
 
 interface ShareDialogProps {

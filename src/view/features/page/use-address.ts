@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Address, AddressChange } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
+import type { Address, AddressChange } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 
 interface AddressOptions extends AddressChange {
   /** Called when a link, the browser's buttons or the learner change the address of the open screen. */

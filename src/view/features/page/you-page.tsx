@@ -1,8 +1,8 @@
 import type { ComponentChildren, Ref } from 'preact';
 import { useId } from 'preact/hooks';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import { PageHeader } from './page-header.tsx';
 import styles from './you-page.module.css';
 

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 interface OnPaperProps<Props> {
   /** Loads the component. Pass the same function each time. */

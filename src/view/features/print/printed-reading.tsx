@@ -2,14 +2,14 @@
 import type { ModuleContent, ModuleSummary } from '#content/compiled.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import { textsOfSummary } from '#content/lessons/summary.ts';
-import { Prose } from '#figures/prose.tsx';
-import { hiddenBlank } from '#ui/text/markup.tsx';
-import { SourceList } from '#ui/text/source-list.tsx';
-import { citedOrder } from '#features/reading/cited-order.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { hiddenBlank } from '#view/ui/text/markup.tsx';
+import { SourceList } from '#view/ui/text/source-list.tsx';
+import { citedOrder } from '#view/features/reading/cited-order.ts';
 import { PrintedBlock, PrintedSteps } from './printed-steps.tsx';
 import css from './printed-reading.module.css';
-import { References } from '#features/reading/references.tsx';
-import { WholeIdea } from '#features/reading/whole-idea.tsx';
+import { References } from '#view/features/reading/references.tsx';
+import { WholeIdea } from '#view/features/reading/whole-idea.tsx';
 
 interface PrintedSectionProps {
   readonly content: ModuleContent;

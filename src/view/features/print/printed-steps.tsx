@@ -5,13 +5,13 @@ import type { ModuleContent, RecordSummary } from '#content/compiled.ts';
 import type { Figure, Run } from '#content/figures/figure.ts';
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
 import type { Block, ScreenBlock } from '#content/lessons/section.ts';
-import { ProseBlock } from '#features/reading/prose-block.tsx';
-import { ToldStep } from '#features/reading/told-step.tsx';
-import { Prose } from '#figures/prose.tsx';
-import { seenOnAndWhen } from '#figures/transcript/seen-on.ts';
-import { Banner } from '#ui/drawing/banner.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { RunDiagram } from '#figures/player/run-diagram.tsx';
+import { ProseBlock } from '#view/features/reading/prose-block.tsx';
+import { ToldStep } from '#view/features/reading/told-step.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { seenOnAndWhen } from '#view/figures/transcript/seen-on.ts';
+import { Banner } from '#view/ui/drawing/banner.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
 import css from './printed-reading.module.css';
 
 interface PrintedStepsProps {

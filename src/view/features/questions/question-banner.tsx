@@ -1,6 +1,6 @@
 import type { QuestionSummary } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
-import { href } from '#services/device/navigation-service.ts';
+import { href } from '#device/services/device/navigation-service.ts';
 import css from './question-banner.module.css';
 
 interface QuestionBannerProps {

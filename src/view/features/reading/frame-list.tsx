@@ -1,6 +1,6 @@
 import type { Frames } from '#content/lessons/section.ts';
-import { Prose } from '#figures/prose.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './frame-list.module.css';
 
 /** A story in pictures, each with its caption. */

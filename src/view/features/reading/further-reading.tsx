@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { Source } from '#content/reference/source.ts';
-import { Prose } from '#figures/prose.tsx';
-import { SourceLine } from '#ui/text/source-line.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { SourceLine } from '#view/ui/text/source-line.tsx';
 import css from './further-reading.module.css';
 
 interface FurtherReadingProps {

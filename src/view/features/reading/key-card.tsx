@@ -1,7 +1,7 @@
 import type { ConceptCard, QuestionSummary } from '#content/compiled.ts';
-import { Prose } from '#figures/prose.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { QuestionBanner } from '#features/questions/question-banner.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { QuestionBanner } from '#view/features/questions/question-banner.tsx';
 import css from './key-card.module.css';
 
 interface KeyCardProps {

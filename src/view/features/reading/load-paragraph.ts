@@ -1,7 +1,7 @@
 import { blocksOfLesson, blocksOfStep, stepWithBlock, type Lesson } from '#content/lessons/lesson.ts';
 import { proseOf } from '#content/lessons/minutes.ts';
 import type { Block } from '#content/lessons/section.ts';
-import type { ContentService } from '#services/content/content-service.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
 
 export interface Paragraph {
   /** The title of its section, concept or outage. */

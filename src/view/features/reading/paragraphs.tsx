@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { parseParagraphs } from '#content/text/paragraph-breaks.ts';
-import { Markup } from '#ui/text/markup.tsx';
+import { Markup } from '#view/ui/text/markup.tsx';
 
 interface ParagraphsProps {
   readonly text: string;

@@ -1,10 +1,10 @@
 import type { RecordSummary } from '#content/compiled.ts';
 import type { Block, Code } from '#content/lessons/section.ts';
 import { plainText } from '#content/text/markup.ts';
-import { Prose } from '#figures/prose.tsx';
-import { seenOn } from '#figures/transcript/seen-on.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { CodeBlock } from '#ui/text/code-block.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { seenOn } from '#view/figures/transcript/seen-on.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { CodeBlock } from '#view/ui/text/code-block.tsx';
 import { FrameList } from './frame-list.tsx';
 import { Paragraphs } from './paragraphs.tsx';
 import styles from './prose-block.module.css';

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { ReferencePage } from '#content/reference/reference-page.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { useServices } from '#services/services.ts';
-import { LinkRow } from '#ui/controls/link-row.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { useServices } from '#device/services/services.ts';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
 
 interface ReferenceLinksProps {
   readonly of: { readonly section: string } | { readonly concept: string } | { readonly protocol: string };

@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Source } from '#content/reference/source.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { MarkupContext } from '#ui/text/markup-context.ts';
-import { SourceLine } from '#ui/text/source-line.tsx';
-import { Term } from '#ui/text/term.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { MarkupContext } from '#view/ui/text/markup-context.ts';
+import { SourceLine } from '#view/ui/text/source-line.tsx';
+import { Term } from '#view/ui/text/term.tsx';
 
 interface ReferencesProps {
   /** In the order of the page's list of sources. Citations show their numbers in this list. */

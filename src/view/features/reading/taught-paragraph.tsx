@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 import { loadParagraph, type Paragraph } from './load-paragraph.ts';
 import { pathOfParagraph } from './paragraph-path.ts';
 import { Paragraphs } from './paragraphs.tsx';

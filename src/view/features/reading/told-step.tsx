@@ -2,9 +2,9 @@ import { rulesOf } from '#content/actions/actions.ts';
 import type { RecordSummary } from '#content/compiled.ts';
 import { answeredPicture, openingPicture } from '#content/lessons/step-pictures.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { PictureView } from '#figures/pictures/picture-view.tsx';
-import { Prose } from '#figures/prose.tsx';
-import { RunDiagram } from '#figures/player/run-diagram.tsx';
+import { PictureView } from '#view/figures/pictures/picture-view.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
 import { SeenOn } from './prose-block.tsx';
 import css from './told-step.module.css';
 

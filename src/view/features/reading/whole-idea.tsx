@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import { pointsBesideCard } from '#content/lessons/summary.ts';
-import { Prose } from '#figures/prose.tsx';
-import { PictureView } from '#figures/pictures/picture-view.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import css from './whole-idea.module.css';
 
 interface WholeIdeaProps {

@@ -3,9 +3,9 @@
  * time that it needs.
  */
 import { counted } from '#base/counted.ts';
-import type { Settings } from '#progress/log/settings.ts';
-import { nextReviewDay, reviewMinutesOn } from '#planner/rhythm.ts';
-import { DAY_MS, localDateOf, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
+import type { Settings } from '#study/progress/log/settings.ts';
+import { nextReviewDay, reviewMinutesOn } from '#study/planner/rhythm.ts';
+import { DAY_MS, localDateOf, studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
 
 const LONGEST_LINE_OCTETS = 75;
 /** A file's revision is the number of seconds since then, so that a later file replaces an earlier one in a calendar. */

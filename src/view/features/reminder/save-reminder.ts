@@ -1,10 +1,10 @@
-import type { Settings } from '#progress/log/settings.ts';
-import { DAY_MS } from '#scheduling/study-day.ts';
-import { dismiss } from '#services/device/dismissals.ts';
-import { fullHref } from '#services/device/navigation-service.ts';
-import { hasSeparateStorage } from '#services/device/separate-storage.ts';
-import { isInstalledOnIos } from '#services/device/share-sheet.ts';
-import type { Services } from '#services/services.ts';
+import type { Settings } from '#study/progress/log/settings.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
+import { dismiss } from '#device/services/device/dismissals.ts';
+import { fullHref } from '#device/services/device/navigation-service.ts';
+import { hasSeparateStorage } from '#device/services/device/separate-storage.ts';
+import { isInstalledOnIos } from '#device/services/device/share-sheet.ts';
+import type { Services } from '#device/services/services.ts';
 
 const FILE_NAME = 'quorum-reminder.ics';
 

@@ -1,15 +1,15 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { dismiss, isDismissed } from '#services/device/dismissals.ts';
-import { useServices } from '#services/services.ts';
-import { offlineError } from '#services/updates/offline-error.ts';
-import { type OfflineReadiness, watchOfflineReadiness } from '#services/updates/offline-readiness.ts';
-import { observeSize } from '#ui/layout/observe-size.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { IconButton } from '#ui/controls/icon-button.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
+import { dismiss, isDismissed } from '#device/services/device/dismissals.ts';
+import { useServices } from '#device/services/services.ts';
+import { offlineError } from '#device/services/updates/offline-error.ts';
+import { type OfflineReadiness, watchOfflineReadiness } from '#device/services/updates/offline-readiness.ts';
+import { observeSize } from '#view/ui/layout/observe-size.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import { type InstallProps, InstallSteps, useIsAtRisk } from './install-steps.tsx';
 import css from './install.module.css';
 

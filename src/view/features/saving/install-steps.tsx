@@ -4,11 +4,11 @@
  */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { createBackupModel } from '#features/backup/backup-model.ts';
-import { BackupOutcome } from '#features/backup/backup-outcome.tsx';
-import { siteOrigin } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { createBackupModel } from '#view/features/backup/backup-model.ts';
+import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
+import { siteOrigin } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import css from './install.module.css';
 
 export interface InstallProps {

@@ -1,7 +1,7 @@
-import { href } from '#services/device/navigation-service.ts';
-import { hasSeparateStorage } from '#services/device/separate-storage.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { hasSeparateStorage } from '#device/services/device/separate-storage.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** The last step of installing on an Apple device, for an app that is still empty. */
 export function ProgressFromSafari() {

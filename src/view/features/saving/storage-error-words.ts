@@ -1,4 +1,4 @@
-import type { StorageError } from '#services/study/progress-service.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
 
 /** Says why progress could not be saved or read, and what the learner can do about it. */
 export function storageErrorWords(error: StorageError): string {

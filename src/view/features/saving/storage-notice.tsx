@@ -1,5 +1,5 @@
-import { Deferred } from '#ui/layout/deferred.tsx';
-import type { StorageError } from '#services/study/progress-service.ts';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import type { StorageError } from '#device/services/study/progress-service.ts';
 
 interface StorageNoticeProps {
   readonly error: StorageError | null;

@@ -1,10 +1,10 @@
 import { useEffect } from 'preact/hooks';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { useServices } from '#services/services.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import { storageErrorWords } from './storage-error-words.ts';
 
 export interface StorageTroubleProps {

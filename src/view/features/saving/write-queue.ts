@@ -1,10 +1,10 @@
 import { failed, type Result } from '#base/result.ts';
-import type { ProgressEvent } from '#progress/log/event.ts';
-import type { PendingEvent } from '#services/journal/pending-event.ts';
-import { moveEntryToLog, moveJournalToLog } from '#services/journal/journal-to-log.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import type { ProgressEvent } from '#study/progress/log/event.ts';
+import type { PendingEvent } from '#device/services/journal/pending-event.ts';
+import { moveEntryToLog, moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /** A read or write of the log. */
 type Work = () => Promise<Result<unknown, StorageError>>;

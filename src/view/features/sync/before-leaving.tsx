@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
-import { answersAndChanges } from '#features/backup/backup-words.ts';
-import { useServices } from '#services/services.ts';
-import type { Pairing, SyncService } from '#services/sync/sync-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { answersAndChanges } from '#view/features/backup/backup-words.ts';
+import { useServices } from '#device/services/services.ts';
+import type { Pairing, SyncService } from '#device/services/sync/sync-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import { KeepCodeButtons } from './keep-code.tsx';
 import { failureWords } from './problem-words.ts';
 import { ServerMessage } from './server-message.tsx';

@@ -1,10 +1,10 @@
-import { saveFile } from '#features/files/save-file.ts';
-import { useServices } from '#services/services.ts';
-import { codeOf } from '#services/sync/pairing-code.ts';
-import type { Pairing } from '#services/sync/sync-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { CopyButton } from '#ui/controls/copy-button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { saveFile } from '#view/features/files/save-file.ts';
+import { useServices } from '#device/services/services.ts';
+import { codeOf } from '#device/services/sync/pairing-code.ts';
+import type { Pairing } from '#device/services/sync/sync-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { CopyButton } from '#view/ui/controls/copy-button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 
 const FILE_NAME = 'quorum-sync-code.txt';
 

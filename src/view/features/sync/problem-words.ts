@@ -1,10 +1,10 @@
 /** Says what went wrong with a sync, and what the learner can do about it. */
 import { counted } from '#base/counted.ts';
-import { backupErrorWords, formatLogLimit } from '#features/backup/backup-words.ts';
-import type { CodeError } from '#services/sync/pairing-code.ts';
-import { webAddressOf } from '#services/sync/access-fields.ts';
-import type { SyncFailure, RemoteAccess, SyncProblem, SyncStatus } from '#services/sync/sync-service.ts';
-import { isUnconfirmed } from '#services/sync/sync-status.ts';
+import { backupErrorWords, formatLogLimit } from '#view/features/backup/backup-words.ts';
+import type { CodeError } from '#device/services/sync/pairing-code.ts';
+import { webAddressOf } from '#device/services/sync/access-fields.ts';
+import type { SyncFailure, RemoteAccess, SyncProblem, SyncStatus } from '#device/services/sync/sync-service.ts';
+import { isUnconfirmed } from '#device/services/sync/sync-status.ts';
 
 /** For a device on which sync is on. */
 export function failureWords(failure: SyncFailure, access: RemoteAccess): string {

@@ -1,4 +1,4 @@
-import type { SyncProblem } from '#services/sync/sync-service.ts';
+import type { SyncProblem } from '#device/services/sync/sync-service.ts';
 import styles from './sync.module.css';
 
 /** What the server itself has said about a refusal. It stands under our own words. */

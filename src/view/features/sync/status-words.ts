@@ -1,7 +1,7 @@
-import { dateAndTimeWords } from '#features/backup/backup-words.ts';
-import type { Instant } from '#scheduling/study-day.ts';
-import type { SyncProblem, SyncState } from '#services/sync/sync-service.ts';
-import { isUnconfirmed } from '#services/sync/sync-status.ts';
+import { dateAndTimeWords } from '#view/features/backup/backup-words.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import type { SyncProblem, SyncState } from '#device/services/sync/sync-service.ts';
+import { isUnconfirmed } from '#device/services/sync/sync-status.ts';
 
 export const workedWords = ({ worked }: SyncState, now: Instant): string =>
   worked ? `Synced ${dateAndTimeWords(worked.at, now)}` : 'Not synced yet';

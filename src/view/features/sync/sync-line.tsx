@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import { lineWords } from './status-words.ts';
 import { useSync } from './use-sync.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { useServices } from '#services/services.ts';
-import type { SyncService } from '#services/sync/sync-service.ts';
+import { useServices } from '#device/services/services.ts';
+import type { SyncService } from '#device/services/sync/sync-service.ts';
 
 /** Loads the code of sync, and returns `null` until it is there. */
 export function useSync(): SyncService | null {

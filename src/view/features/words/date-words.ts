@@ -1,4 +1,4 @@
-import { DAY_MS, localDateOf, type StudyDay } from '#scheduling/study-day.ts';
+import { DAY_MS, localDateOf, type StudyDay } from '#study/scheduling/study-day.ts';
 
 // The names are written out, because the first `Intl.DateTimeFormat` of a page delays Today by a tenth of a second.
 const weekdays = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');

@@ -1,7 +1,7 @@
 import { counted } from '#base/counted.ts';
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { countSolved, listCorePuzzles, listExtraPuzzles } from '#progress/course/core-puzzles.ts';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
+import { countSolved, listCorePuzzles, listExtraPuzzles } from '#study/progress/course/core-puzzles.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 
 /** "10 to solve", "3 of 10 solved" or "3 of 10 solved, plus 2 extras". Extras are never counted as work to do. */
 export function formatPuzzleCount(puzzles: readonly PuzzleSummary[], rows: readonly PuzzleRow[]): string {

@@ -1,6 +1,6 @@
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import type { FormDraft } from './use-form-draft.ts';
 
 /** Says that the form has opened with text that is not saved, or that the device cannot keep what is being typed. */

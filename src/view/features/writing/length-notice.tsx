@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import css from './length-notice.module.css';
 import { tooLongWords } from './text-length.ts';
 

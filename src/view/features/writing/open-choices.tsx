@@ -1,11 +1,17 @@
 import { signal } from '@preact/signals';
 import { counted } from '#base/counted.ts';
-import { needsChoice, textsOf, writingKinds, type WritingKind, type WritingRow } from '#progress/writing/writing.ts';
-import type { Services } from '#services/services.ts';
-import { fieldLabels } from '#services/design-review/review-fields.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { keepLoading, useWatched } from '#features/page/screen-model.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import {
+  needsChoice,
+  textsOf,
+  writingKinds,
+  type WritingKind,
+  type WritingRow,
+} from '#study/progress/writing/writing.ts';
+import type { Services } from '#device/services/services.ts';
+import { fieldLabels } from '#device/services/design-review/review-fields.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { keepLoading, useWatched } from '#view/features/page/screen-model.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { TextChoice } from './text-choice.tsx';
 
 const kindNames: Readonly<Record<WritingKind, string>> = {

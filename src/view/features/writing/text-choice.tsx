@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { SideVersion } from '#content/own-cards/own-card-difference.ts';
-import type { WritingEdit } from '#progress/log/event.ts';
-import { LONGEST_OWN_WORDS_CHARACTERS } from '#progress/log/limits.ts';
-import { choiceOf, deletionOf, revivalOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import type { WritingEdit } from '#study/progress/log/event.ts';
+import { LONGEST_OWN_WORDS_CHARACTERS } from '#study/progress/log/limits.ts';
+import { choiceOf, deletionOf, revivalOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import {
   disputedFields,
   isDeletionDisputed,
@@ -14,16 +14,16 @@ import {
   type TextVersion,
   type WritingKind,
   type WritingRow,
-} from '#progress/writing/writing.ts';
-import { isAnswerField, versionInWords } from '#services/design-review/review-fields.ts';
-import { newVersion } from '#services/study/new-version.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { useServices } from '#services/services.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+} from '#study/progress/writing/writing.ts';
+import { isAnswerField, versionInWords } from '#device/services/design-review/review-fields.ts';
+import { newVersion } from '#device/services/study/new-version.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import css from './text-choice.module.css';
 import { tooLongWords } from './text-length.ts';
 
@@ -42,7 +42,7 @@ const fits = (kind: WritingKind, text: string): boolean =>
 const isProse = (kind: WritingKind, field: string): boolean =>
   kind === 'designReview' ? isAnswerField(field) : ['text', 'prompt', 'answer'].includes(field);
 
-const loadComparedSide = async () => (await import('#features/cards/compared-side.tsx')).ComparedSide;
+const loadComparedSide = async () => (await import('#view/features/cards/compared-side.tsx')).ComparedSide;
 
 /** A version of a side has the markup that was saved with it, or else that of its card. */
 function sideOf(row: WritingRow, { text, version }: TextVersion): SideVersion {

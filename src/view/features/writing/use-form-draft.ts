@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { type Draft, draftsAbout, newDraft, openDraft } from '#services/device/drafts.ts';
+import { type Draft, draftsAbout, newDraft, openDraft } from '#device/services/device/drafts.ts';
 
 interface DraftState<Value> {
   readonly value: Value;

@@ -1,8 +1,8 @@
 import { useEffect } from 'preact/hooks';
-import type { WritingKind, WritingRow } from '#progress/writing/writing.ts';
-import { useServices } from '#services/services.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
-import { useWatched } from '#features/page/screen-model.ts';
+import type { WritingKind, WritingRow } from '#study/progress/writing/writing.ts';
+import { useServices } from '#device/services/services.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
+import { useWatched } from '#view/features/page/screen-model.ts';
 import { createWritingModel } from './writing-model.ts';
 
 export type Writing = ReturnType<typeof useWriting>;

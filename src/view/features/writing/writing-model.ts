@@ -3,17 +3,23 @@
  * event when the learner leaves the field. A text that is too long for the log stays as a draft.
  */
 import { computed } from '@preact/signals';
-import type { WritingEdit } from '#progress/log/event.ts';
-import { applyEdit, deletionOf, editOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { blankWriting, textOf, type Texts, type WritingKind, type WritingRow } from '#progress/writing/writing.ts';
-import { openDraft } from '#services/device/drafts.ts';
-import type { JournalEntry } from '#services/journal/journal.ts';
-import { moveEntryToLog } from '#services/journal/journal-to-log.ts';
-import { newVersion } from '#services/study/new-version.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import { keepLoading, stateOf } from '#features/page/screen-model.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
+import type { WritingEdit } from '#study/progress/log/event.ts';
+import { applyEdit, deletionOf, editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import {
+  blankWriting,
+  textOf,
+  type Texts,
+  type WritingKind,
+  type WritingRow,
+} from '#study/progress/writing/writing.ts';
+import { openDraft } from '#device/services/device/drafts.ts';
+import type { JournalEntry } from '#device/services/journal/journal.ts';
+import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
+import { newVersion } from '#device/services/study/new-version.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { tooLongWords } from './text-length.ts';
 
 interface WritingState {

@@ -1,5 +1,5 @@
 /** Turns the messages on their way into chips. One send is one chip, however many receivers it has. */
-import type { BoardMessage, BoardState } from '#simulator/board.ts';
+import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 
 export interface Chip {
   /** It stays the same while the messages of the send arrive one by one. */

@@ -1,6 +1,6 @@
 /** Sorts the possible moves by the node or message on which they are made. */
-import type { BoardMove } from '#puzzles/board-moves.ts';
-import type { ForbiddenMove, Handle } from '#simulator/board.ts';
+import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import type { ForbiddenMove, Handle } from '#simulation/simulator/board.ts';
 
 /** A move with the words on its button. */
 export interface Choice {

@@ -1,5 +1,5 @@
 /** Says in sentences how the messages on the board stand. */
-import type { BoardMessage, BoardNode, BoardState } from '#simulator/board.ts';
+import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 
 export const isCutBetween = ({ cuts = [] }: BoardState, from: number, to: number): boolean =>
   cuts.some((cut) => cut.includes(from) && cut.includes(to));

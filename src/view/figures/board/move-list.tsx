@@ -3,13 +3,13 @@
  * the keyboard brings the focus there.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { ForbiddenMove } from '#simulator/board.ts';
-import { classNames } from '#ui/styles/class-names.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import type { ForbiddenMove } from '#simulation/simulator/board.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
+import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import css from './move-list.module.css';
-import type { BoardMove } from '#puzzles/board-moves.ts';
+import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 
 interface MoveListProps {
   readonly moves: readonly BoardMove[];

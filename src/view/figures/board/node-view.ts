@@ -1,6 +1,6 @@
 /** What a node shows at one instant, and which parts of it the last move has changed. */
-import type { Cell, CellRow, Fact } from '#simulator/node-summary.ts';
-import { troubleOfStatus, type BoardNode, type Trouble } from '#simulator/board.ts';
+import type { Cell, CellRow, Fact } from '#simulation/simulator/node-summary.ts';
+import { troubleOfStatus, type BoardNode, type Trouble } from '#simulation/simulator/board.ts';
 
 export interface NodeView {
   readonly name: string;

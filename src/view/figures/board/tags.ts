@@ -1,7 +1,7 @@
 /** Chooses the facts that stand beside a node. */
-import { factPhrase, isMarked, rowPhrase, type Marks } from '#figures/play/marks.ts';
-import type { BoardNode } from '#simulator/board.ts';
-import type { Cell, CellRow } from '#simulator/node-summary.ts';
+import { factPhrase, isMarked, rowPhrase, type Marks } from '#view/figures/play/marks.ts';
+import type { BoardNode } from '#simulation/simulator/board.ts';
+import type { Cell, CellRow } from '#simulation/simulator/node-summary.ts';
 import { nodeView, type RowView } from './node-view.ts';
 
 export interface Tag {

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { HashRingBlock } from '#content/figures/hash-ring.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import css from './hash-ring.module.css';
 import { allServers, MANY_POINTS, type Rule, type Server } from './placement.ts';
 import { RingPicture } from './ring-picture.tsx';

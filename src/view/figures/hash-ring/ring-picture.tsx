@@ -1,5 +1,5 @@
 import type { Point } from '#content/figures/drawing.ts';
-import { canvas } from '#ui/drawing/canvas.ts';
+import { canvas } from '#view/ui/drawing/canvas.ts';
 import css from './hash-ring.module.css';
 import { allServers, KEY_COUNT, pointsOf, turnOf, type Server, type ServerPoint } from './placement.ts';
 import type { PlacedKey, RingState } from './ring-state.ts';

@@ -1,13 +1,13 @@
 import { useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { strongerThan } from '#content/reference/model-order.ts';
 import type { Model } from '#content/reference/models.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { TryList } from '#ui/answers/try-list.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { TryList } from '#view/ui/answers/try-list.tsx';
 import { modelNames, runOfHistory } from './model-history.ts';
 import css from './model-map.module.css';
 import { Prose } from '../prose.tsx';
-import { DiagramWithText } from '#figures/player/diagram-with-text.tsx';
-import { moveFocus } from '#ui/layout/focus.ts';
+import { DiagramWithText } from '#view/figures/player/diagram-with-text.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 
 interface JudgedHistoryProps {
   readonly models: readonly Model[];

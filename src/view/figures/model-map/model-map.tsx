@@ -6,7 +6,7 @@ import { useId, useState } from 'preact/hooks';
 import { plainText } from '#content/text/markup.ts';
 import { allImplied, strongerThan } from '#content/reference/model-order.ts';
 import type { Model, ModelsBlock } from '#content/reference/models.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import { judgedBy, modelNames } from './model-history.ts';
 import { JudgedHistory } from './judged-history.tsx';
 import css from './model-map.module.css';

@@ -1,7 +1,7 @@
 import { allImplied, layersOf, strongerThan } from '#content/reference/model-order.ts';
 import type { Model } from '#content/reference/models.ts';
-import { classNames } from '#ui/styles/class-names.ts';
-import { Icon } from '#ui/styles/icon.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import { modelNames } from './model-history.ts';
 import css from './model-map.module.css';
 

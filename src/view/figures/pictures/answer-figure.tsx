@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { AnswerFigure } from '#content/questions/card.ts';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { afterLayout } from '#ui/layout/after-layout.ts';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { afterLayout } from '#view/ui/layout/after-layout.ts';
 import { PictureView } from './picture-view.tsx';
 import css from './scene.module.css';
 

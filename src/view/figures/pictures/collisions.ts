@@ -1,7 +1,7 @@
 /** Finds the parts of a scene that leave its canvas or cover each other. */
 import type { DrawnNode } from '#content/figures/drawing.ts';
 import type { Scene, SceneBar, SceneLog, SceneNote } from '#content/figures/scene.ts';
-import { nodeBox } from '#ui/drawing/geometry.ts';
+import { nodeBox } from '#view/ui/drawing/geometry.ts';
 import { CELL_GAP, CELL_HEIGHT, CELL_WIDTH } from './cell-size.ts';
 import { pillSize } from './pill-size.ts';
 import { type Area, widthOf } from './sketch.ts';

@@ -3,7 +3,7 @@ import { hasKind } from '#content/figures/picture-changes.ts';
 import type { PictureOf, StepPicture } from '#content/figures/picture.ts';
 import type { Scene } from '#content/figures/scene.ts';
 import type { Target } from '#content/lessons/step.ts';
-import { nodeBox, pillWidth } from '#ui/drawing/geometry.ts';
+import { nodeBox, pillWidth } from '#view/ui/drawing/geometry.ts';
 import { layOutBars } from './amounts.ts';
 import { layOutChart } from './chart.ts';
 import { type Collision, collisionsIn, overlapsAmong } from './collisions.ts';

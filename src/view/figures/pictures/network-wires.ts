@@ -1,7 +1,7 @@
 /** The wires of a network. Two between the same nodes run side by side, and each has its words on its own side. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import { edgeOf, pillWidth, pointAlong } from '#ui/drawing/geometry.ts';
+import { edgeOf, pillWidth, pointAlong } from '#view/ui/drawing/geometry.ts';
 import type { Place } from './network-places.ts';
 import {
   type Area,

@@ -1,7 +1,7 @@
 /** Shows the picture of a step or a summary on the wash of its hue, whatever its kind is. */
 import { useMemo, useRef } from 'preact/hooks';
 import type { StepPicture } from '#content/figures/picture.ts';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
+import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { type Drawable, fittingWidthPx, isTable, layOut, type Table } from './lay-out.ts';
 import css from './scene.module.css';
 import { SceneCanvas } from './scene.tsx';

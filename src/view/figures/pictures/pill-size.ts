@@ -1,5 +1,5 @@
 import type { Point } from '#content/figures/drawing.ts';
-import { pillWidth } from '#ui/drawing/geometry.ts';
+import { pillWidth } from '#view/ui/drawing/geometry.ts';
 
 export const PILL_LINE = 13;
 const PADDING = 7;

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import type { Scene } from '#content/figures/scene.ts';
-import { canvas as canvasClass } from '#ui/drawing/canvas.ts';
-import { Cross, Node } from '#ui/drawing/parts.tsx';
-import { layWire, OnWire } from '#ui/drawing/drawing-view.tsx';
-import { Wire } from '#ui/drawing/wire.tsx';
+import { canvas as canvasClass } from '#view/ui/drawing/canvas.ts';
+import { Cross, Node } from '#view/ui/drawing/parts.tsx';
+import { layWire, OnWire } from '#view/ui/drawing/drawing-view.tsx';
+import { Wire } from '#view/ui/drawing/wire.tsx';
 import type { Canvas } from './lay-out.ts';
 import { Bar, Chart, Log, Words } from './scene-parts.tsx';
 import css from './scene.module.css';

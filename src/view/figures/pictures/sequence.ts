@@ -1,6 +1,6 @@
 /** Lays out messages between lanes. An event has a row of its own unless it `isBeside` another, and time runs downwards. */
 import type { PictureOf } from '#content/figures/picture.ts';
-import { pillWidth } from '#ui/drawing/geometry.ts';
+import { pillWidth } from '#view/ui/drawing/geometry.ts';
 import {
   crownOf,
   type Drawn,

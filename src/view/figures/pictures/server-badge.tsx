@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import { canvas } from '#ui/drawing/canvas.ts';
-import { Cross, Crown } from '#ui/drawing/parts.tsx';
+import { canvas } from '#view/ui/drawing/canvas.ts';
+import { Cross, Crown } from '#view/ui/drawing/parts.tsx';
 import css from './table.module.css';
 
 /** Goes inside an element with the class `server`. */

@@ -5,7 +5,7 @@
 import type { Point } from '#content/figures/drawing.ts';
 import type { Server, Tone } from '#content/figures/picture.ts';
 import type { Scene, SceneNote } from '#content/figures/scene.ts';
-import { nodeBox } from '#ui/drawing/geometry.ts';
+import { nodeBox } from '#view/ui/drawing/geometry.ts';
 import { balanced, isWhole, textWidth } from './text-width.ts';
 
 /** How many pixels a unit has at the usual size of text, which makes the letters 13.2 px high. */

@@ -1,7 +1,7 @@
 /** Draws a table of facts, which a screen reader can walk through, or logs, of which it says each as one sentence. */
 import { indexOfCell } from '#content/figures/picture-changes.ts';
 import type { Server } from '#content/figures/picture.ts';
-import { useIsWide } from '#ui/layout/use-media.ts';
+import { useIsWide } from '#view/ui/layout/use-media.ts';
 import { partOf, type Table } from './lay-out.ts';
 import { ServerBadge } from './server-badge.tsx';
 import { sum } from './sketch.ts';

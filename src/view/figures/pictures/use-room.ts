@@ -1,6 +1,6 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { observeSize } from '#ui/layout/observe-size.ts';
+import { observeSize } from '#view/ui/layout/observe-size.ts';
 import { USUAL_PX } from './sketch.ts';
 
 export interface Room {

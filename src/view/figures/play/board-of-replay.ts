@@ -1,8 +1,8 @@
-import type { Game } from '#puzzles/game.ts';
-import { lastState, type Replay } from '#simulator/replay.ts';
-import type { BoardMessage, BoardState, ForbiddenMove, Handle } from '#simulator/board.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { lastState, type Replay } from '#simulation/simulator/replay.ts';
+import type { BoardMessage, BoardState, ForbiddenMove, Handle } from '#simulation/simulator/board.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 export interface BoardOfReplay {
   readonly state: BoardState;

@@ -1,9 +1,9 @@
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { sceneryOfGame, withoutSpareRoom, type Scenery } from '#figures/stage/scenery.ts';
-import type { Game } from '#puzzles/game.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import type { BoardState } from '#simulator/board.ts';
-import { replayAll, type Replay } from '#simulator/replay.ts';
+import { sceneryOfGame, withoutSpareRoom, type Scenery } from '#view/figures/stage/scenery.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
+import { replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import { finalBoard } from './final-board.ts';
 
 export interface ClaimBoard {

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Run } from '#content/figures/figure.ts';
 import { plainText } from '#content/text/markup.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { DiagramWithText } from '#figures/player/diagram-with-text.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { DiagramWithText } from '#view/figures/player/diagram-with-text.tsx';
 import css from './history.module.css';
 
 interface GrowingDiagramProps {

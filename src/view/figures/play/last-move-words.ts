@@ -1,10 +1,10 @@
-import { narratorOf } from '#narration/narrate.ts';
-import type { Game } from '#puzzles/game.ts';
-import { reworded } from '#puzzles/story-words.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { lastState, type Replay } from '#simulator/replay.ts';
-import type { World } from '#simulator/world.ts';
+import { narratorOf } from '#simulation/narration/narrate.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { reworded } from '#simulation/puzzles/story-words.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { lastState, type Replay } from '#simulation/simulator/replay.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 /**
  * What the last move made a node decide and why, or else the move itself, without the full stop. Empty before the first

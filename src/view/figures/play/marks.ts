@@ -2,8 +2,8 @@
  * Finds what a finished round points at on the machines. A mark is a piece of text that a phrase on a machine contains,
  * or the whole words of one target, such as "B: voted for A".
  */
-import type { BoardNode } from '#simulator/board.ts';
-import type { CellRow, Fact } from '#simulator/node-summary.ts';
+import type { BoardNode } from '#simulation/simulator/board.ts';
+import type { CellRow, Fact } from '#simulation/simulator/node-summary.ts';
 
 export type Marks = readonly string[];
 

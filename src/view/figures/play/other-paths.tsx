@@ -1,8 +1,8 @@
 import { counted } from '#base/counted.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import css from './history.module.css';
-import { sharedMoves, pathsBack, type Play, type MovePath } from '#puzzles/play.ts';
+import { sharedMoves, pathsBack, type Play, type MovePath } from '#simulation/puzzles/play.ts';
 
 interface OtherPathsProps {
   readonly play: Play;

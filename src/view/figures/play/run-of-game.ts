@@ -1,15 +1,15 @@
 /** Turns the moves that were made in a game into a run for the diagram. */
 import { assert } from '#base/assert.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
-import type { DrawnEvent } from '#puzzles/games/game-entry.ts';
-import type { Game } from '#puzzles/game.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { Replay } from '#simulator/replay.ts';
-import type { Happening } from '#simulator/schedule.ts';
-import { scriptLine } from '#simulator/script-line.ts';
-import type { World } from '#simulator/world.ts';
-import { UNITS_A_MOVE } from '#figures/runs/diagram-time.ts';
-import { drawnCells } from '#figures/runs/drawn-cells.ts';
+import type { DrawnEvent } from '#simulation/puzzles/games/game-entry.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { Replay } from '#simulation/simulator/replay.ts';
+import type { Happening } from '#simulation/simulator/schedule.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
+import type { World } from '#simulation/simulator/world.ts';
+import { UNITS_A_MOVE } from '#view/figures/runs/diagram-time.ts';
+import { drawnCells } from '#view/figures/runs/drawn-cells.ts';
 
 /** In a game written by hand, messages have no travel time of their own, so each is drawn with this length. */
 const UNITS_A_MESSAGE = 3;

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Run } from '#content/figures/figure.ts';
 import { plainText } from '#content/text/markup.ts';
-import type { ButtonProps } from '#ui/controls/button.tsx';
+import type { ButtonProps } from '#view/ui/controls/button.tsx';
 import { RunDiagram } from './run-diagram.tsx';
 import { StepList } from './step-list.tsx';
 

@@ -1,10 +1,10 @@
 import type { ItemOf } from '#content/questions/item.ts';
 import { plainText } from '#content/text/markup.ts';
-import { classNames } from '#ui/styles/class-names.ts';
-import { announce } from '#ui/layout/live-region.tsx';
-import { OptionList, type OptionListProps } from '#ui/answers/option-list.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { OptionList, type OptionListProps } from '#view/ui/answers/option-list.tsx';
 import { RunDiagram } from './run-diagram.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Prose } from '../prose.tsx';
 import css from './hot-spot-question.module.css';
 

@@ -1,8 +1,8 @@
 import type { Run } from '#content/figures/figure.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { Simulation } from '#content/simulations/simulation.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { diagramScale, UNITS_A_MOVE } from '#figures/runs/diagram-time.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { diagramScale, UNITS_A_MOVE } from '#view/figures/runs/diagram-time.ts';
 
 /** A link that opens the lab at the moment that the reader is looking at: after the first `shown` events of a run. */
 export function labLink({ events }: Pick<Run, 'events'>, simulation: Simulation, shown: number): string {

@@ -1,5 +1,5 @@
-import { Button, type ButtonProps } from '#ui/controls/button.tsx';
-import { PlayerSymbol, type PlayerSymbolName } from '#ui/controls/player-symbol.tsx';
+import { Button, type ButtonProps } from '#view/ui/controls/button.tsx';
+import { PlayerSymbol, type PlayerSymbolName } from '#view/ui/controls/player-symbol.tsx';
 
 interface PlayerButtonProps extends Omit<ButtonProps, 'children'> {
   readonly symbol: PlayerSymbolName;

@@ -1,4 +1,4 @@
-import type { PlayerSymbolName } from '#ui/controls/player-symbol.tsx';
+import type { PlayerSymbolName } from '#view/ui/controls/player-symbol.tsx';
 import { PlayerButton } from './player-button.tsx';
 import type { RunPlayer } from './use-run-player.ts';
 

@@ -3,12 +3,12 @@ import { leftOut } from '#base/left-out.ts';
 import type { Run } from '#content/figures/figure.ts';
 import { RunView } from './run-view.tsx';
 import { useRunPlayer } from './use-run-player.ts';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { Deferred } from '#ui/layout/deferred.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
 
 const loadProofPanel = import.meta.env.WITHOUT_LAB
   ? leftOut
-  : async () => (await import('#figures/proof/proof-panel.tsx')).ProofPanel;
+  : async () => (await import('#view/figures/proof/proof-panel.tsx')).ProofPanel;
 
 interface RunDialogProps {
   readonly run: Run;

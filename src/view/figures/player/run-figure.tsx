@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Run } from '#content/figures/figure.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Deferred } from '#ui/layout/deferred.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { DiagramWithText } from './diagram-with-text.tsx';
 import css from './run-figure.module.css';
 

@@ -1,8 +1,8 @@
 import type { ComponentChildren, RefObject } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Run } from '#content/figures/figure.ts';
-import { bringIntoView } from '#ui/layout/bring-into-view.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import { plainText } from '#content/text/markup.ts';
 import { RunView } from './run-view.tsx';
 import css from './run-replay.module.css';

@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Run } from '#content/figures/figure.ts';
 import { plainText } from '#content/text/markup.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import { DiagramWithText } from './diagram-with-text.tsx';
 import { labLink } from './lab-link.ts';
 import { PlayerButtons } from './player-buttons.tsx';

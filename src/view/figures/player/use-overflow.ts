@@ -1,6 +1,6 @@
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /**
  * Whether the element has more content than it can show at once. If nothing inside such an element can take the focus,

@@ -1,5 +1,5 @@
 import type { Simulation } from '#content/simulations/simulation.ts';
-import { canonicalJson, digestText, hash64 } from '#simulator/digest.ts';
+import { canonicalJson, digestText, hash64 } from '#simulation/simulator/digest.ts';
 
 /** A phone can search this many worlds within seconds, and has enough memory for them. */
 export const DEVICE_LIMIT = 50_000;

@@ -1,11 +1,11 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Simulation } from '#content/simulations/simulation.ts';
-import type { SearchOutcome, SearchQuestion } from '#services/simulation/search-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { StepList } from '#figures/player/step-list.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
+import type { SearchOutcome, SearchQuestion } from '#device/services/simulation/search-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { StepList } from '#view/figures/player/step-list.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import { DEVICE_LIMIT, shownIn } from './figure-question.ts';
 import css from './proof-panel.module.css';
 import { proofQuestion } from './proof-questions.ts';

@@ -1,6 +1,6 @@
 /** Words for the result of a search. */
 import { nounFor } from '#base/counted.ts';
-import type { SearchOutcome } from '#services/simulation/search-service.ts';
+import type { SearchOutcome } from '#device/services/simulation/search-service.ts';
 import type { StoredAnswer } from './stored-answer.ts';
 
 export const formattedCount = (number: number, noun: string): string =>

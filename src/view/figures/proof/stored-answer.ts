@@ -1,5 +1,5 @@
 import type { Simulation } from '#content/simulations/simulation.ts';
-import type { SearchOutcome } from '#services/simulation/search-service.ts';
+import type { SearchOutcome } from '#device/services/simulation/search-service.ts';
 import { questionKey } from './figure-question.ts';
 import answers from './stored-answers.json' with { type: 'json' };
 

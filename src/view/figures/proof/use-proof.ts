@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { SearchOptions } from '#services/simulation/search-service.ts';
-import type { SearchProgress } from '#simulator/search.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import type { SearchOptions } from '#device/services/simulation/search-service.ts';
+import type { SearchProgress } from '#simulation/simulator/search.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
 
 interface Failed {
   readonly kind: 'failed';

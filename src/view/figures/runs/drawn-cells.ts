@@ -1,5 +1,5 @@
 import type { DrawnCell } from '#content/figures/figure.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 
 /** The row of a node, such as its log, as a diagram draws it. */
 export const drawnCells = ({ row }: NodeSummary): DrawnCell[] =>

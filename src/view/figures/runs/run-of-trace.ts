@@ -4,10 +4,10 @@
  */
 import { assert } from '#base/assert.ts';
 import type { DrawnCell, Run, RunEvent } from '#content/figures/figure.ts';
-import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
-import type { Happening } from '#simulator/schedule.ts';
-import { nodeName } from '#simulator/node-name.ts';
-import type { NodeState, Packet, RunConfig, World } from '#simulator/world.ts';
+import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
+import type { Happening } from '#simulation/simulator/schedule.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
+import type { NodeState, Packet, RunConfig, World } from '#simulation/simulator/world.ts';
 import { drawnCells } from './drawn-cells.ts';
 
 export interface TraceOptions {

@@ -2,17 +2,17 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { Simulation, SimulationError } from '#content/simulations/simulation.ts';
-import type { CatalogEntry, Example } from '#protocols/kit/catalog-entry.ts';
-import { exampleOf, variationErrorPath, variationErrorText } from '#protocols/kit/variation.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { firstViolation } from '#simulator/checkers/invariants.ts';
-import { moves } from '#simulator/moves.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { schedule, type Happening } from '#simulator/schedule.ts';
-import type { ScheduleOptions } from '#simulator/schedule-options.ts';
-import { scriptLine } from '#simulator/script-line.ts';
-import { anyFault, faultSaid } from '#simulator/scripted-faults.ts';
-import type { RunConfig, World } from '#simulator/world.ts';
+import type { CatalogEntry, Example } from '#simulation/protocols/kit/catalog-entry.ts';
+import { exampleOf, variationErrorPath, variationErrorText } from '#simulation/protocols/kit/variation.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { firstViolation } from '#simulation/simulator/checkers/invariants.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { schedule, type Happening } from '#simulation/simulator/schedule.ts';
+import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
+import { anyFault, faultSaid } from '#simulation/simulator/scripted-faults.ts';
+import type { RunConfig, World } from '#simulation/simulator/world.ts';
 import { diagramScale, UNITS_A_MOVE } from './diagram-time.ts';
 import { runOfTrace } from './run-of-trace.ts';
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { huesOfTerms } from '#content/figures/term-hues.ts';
-import { ServerBadge } from '#figures/pictures/server-badge.tsx';
-import table from '#figures/pictures/table.module.css';
+import { ServerBadge } from '#view/figures/pictures/server-badge.tsx';
+import table from '#view/figures/pictures/table.module.css';
 import css from './board-logs.module.css';
 import { LogEntry } from './log-entry.tsx';
 import { NodeItem, type ShownPosition } from './node-item.tsx';

@@ -1,15 +1,15 @@
 /** Puts a position on the stage, with a target over each node. */
-import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
-import type { BoardState, Handle } from '#simulator/board.ts';
-import { Wire } from '#ui/drawing/wire.tsx';
+import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
+import type { BoardState, Handle } from '#simulation/simulator/board.ts';
+import { Wire } from '#view/ui/drawing/wire.tsx';
 import { bendOf, crownOf, isClear, type Seat } from './board-layout.ts';
 import css from './board.module.css';
 import { Flight } from './flight.tsx';
-import { isCutBetween } from '#figures/board/message-words.ts';
+import { isCutBetween } from '#view/figures/board/message-words.ts';
 import { ChipTargets, Messages, Routes, type MessagesProps } from './messages.tsx';
 import { along, distinctLinks, styleOf, targetOf, type Link } from './places.ts';
 import { Stage, type StageNode } from './stage.tsx';
-import { hasMark } from '#figures/board/tags.ts';
+import { hasMark } from '#view/figures/board/tags.ts';
 import { useIsPointing } from './target.tsx';
 
 interface BoardStageProps extends MessagesProps {

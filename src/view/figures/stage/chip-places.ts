@@ -1,7 +1,7 @@
 /** Finds a free place on the stage for each chip. All numbers are pixels. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { Seat } from './board-layout.ts';
-import type { Chip } from '#figures/board/chips.ts';
+import type { Chip } from '#view/figures/board/chips.ts';
 import { distanceFromLine, overlap, TARGET, targetOf, type StageBox, type StageRoom } from './places.ts';
 import { FOLD } from './use-controls.ts';
 

@@ -1,12 +1,12 @@
 /** The facts of the servers of one kind, with a column below each server and a row for each fact. */
-import type { BoardMarking } from '#figures/play/marks.ts';
+import type { BoardMarking } from '#view/figures/play/marks.ts';
 import { isOnDisk } from './fact-columns.ts';
 import { headingOf, STATE, type FactRow } from './fact-rows.ts';
 import css from './fact-table.module.css';
-import { rowWords } from '#figures/board/node-view.ts';
+import { rowWords } from '#view/figures/board/node-view.ts';
 import { Cells, Disk } from './tag-list.tsx';
 import { Target } from './target.tsx';
-import { tagWords, type Tag } from '#figures/board/tags.ts';
+import { tagWords, type Tag } from '#view/figures/board/tags.ts';
 
 interface ServerColumn {
   readonly name: string;

@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks';
-import type { Handle } from '#simulator/board.ts';
+import type { Handle } from '#simulation/simulator/board.ts';
 import type { Seat } from './board-layout.ts';
 import css from './messages.module.css';
 import type { MessagesProps } from './messages.tsx';

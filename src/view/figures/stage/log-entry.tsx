@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import css from '#figures/pictures/table.module.css';
+import css from '#view/figures/pictures/table.module.css';
 
 interface LogEntryProps {
   readonly hue: string | undefined;

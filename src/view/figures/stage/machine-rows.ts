@@ -1,5 +1,5 @@
 /** Decides which machines stand at the upper edge of the stage and which at the lower one. */
-import type { BoardState } from '#simulator/board.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
 
 export type MachineRow = readonly number[];
 

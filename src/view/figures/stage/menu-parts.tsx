@@ -1,12 +1,12 @@
 /** What the menu of a node, of a chip and of the fold holds. */
-import type { BoardMessage, BoardNode, BoardState } from '#simulator/board.ts';
+import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import css from './move-menu.module.css';
-import { choicesOn, deliveryOf, forbiddenOn } from '#figures/board/choices.ts';
-import { messageWords } from '#figures/board/message-words.ts';
+import { choicesOn, deliveryOf, forbiddenOn } from '#view/figures/board/choices.ts';
+import { messageWords } from '#view/figures/board/message-words.ts';
 import type { MenuPart } from './move-menu.tsx';
 import type { StageBox } from './places.ts';
 import { TagList } from './tag-list.tsx';
-import { tagsOf } from '#figures/board/tags.ts';
+import { tagsOf } from '#view/figures/board/tags.ts';
 import { DROPS, FOLD, type BoardControls } from './use-controls.ts';
 
 const MOST_CELLS = 16;

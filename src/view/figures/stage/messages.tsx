@@ -1,14 +1,14 @@
 /** The messages on the board: a chip for each send, the routes of the selected one, and the fold with all the rest. */
 import { counted } from '#base/counted.ts';
 import type { Point } from '#content/figures/drawing.ts';
-import type { BoardMessage, BoardState } from '#simulator/board.ts';
-import { Cross } from '#ui/drawing/parts.tsx';
-import { Wire } from '#ui/drawing/wire.tsx';
+import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
+import { Cross } from '#view/ui/drawing/parts.tsx';
+import { Wire } from '#view/ui/drawing/wire.tsx';
 import type { Seat } from './board-layout.ts';
-import type { Chip } from '#figures/board/chips.ts';
-import { deliveryOf } from '#figures/board/choices.ts';
+import type { Chip } from '#view/figures/board/chips.ts';
+import { deliveryOf } from '#view/figures/board/choices.ts';
 import { foldedMessages } from './menu-parts.tsx';
-import { isCutBetween } from '#figures/board/message-words.ts';
+import { isCutBetween } from '#view/figures/board/message-words.ts';
 import css from './messages.module.css';
 import { along, styleOf, TARGET, type StageBox } from './places.ts';
 import { chipWords } from './target-words.ts';

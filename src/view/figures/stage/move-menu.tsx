@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { ForbiddenMove } from '#simulator/board.ts';
-import { Icon } from '#ui/styles/icon.tsx';
-import type { Choice } from '#figures/board/choices.ts';
+import type { ForbiddenMove } from '#simulation/simulator/board.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import type { Choice } from '#view/figures/board/choices.ts';
 import css from './move-menu.module.css';
 import type { BoardControls } from './use-controls.ts';
 

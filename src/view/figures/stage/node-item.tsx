@@ -1,9 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { waitingWords } from '#figures/board/message-words.ts';
-import { nodeSentences, nodeView, withoutFacts } from '#figures/board/node-view.ts';
-import { hasMark } from '#figures/board/tags.ts';
-import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
+import { waitingWords } from '#view/figures/board/message-words.ts';
+import { nodeSentences, nodeView, withoutFacts } from '#view/figures/board/node-view.ts';
+import { hasMark } from '#view/figures/board/tags.ts';
+import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 
 export interface ShownPosition {
   readonly state: BoardState;

@@ -1,13 +1,13 @@
 /** What stands outside the stage, beside each node of one row: its tags, and the same in sentences. */
-import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
+import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { GAP_OF_TWO, type Seat } from './board-layout.ts';
 import type { MachineRow } from './machine-rows.ts';
 import { NodeItem } from './node-item.tsx';
 import type { Scenery } from './scenery.ts';
 import { TagList } from './tag-list.tsx';
 import css from './tags.module.css';
-import { tagsOf, type Tag } from '#figures/board/tags.ts';
+import { tagsOf, type Tag } from '#view/figures/board/tags.ts';
 import { useIsPointing } from './target.tsx';
 
 export interface NodeRowProps {

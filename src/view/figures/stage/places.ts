@@ -1,6 +1,6 @@
 /** The geometry of the stage. All numbers are pixels. */
 import type { Point } from '#content/figures/drawing.ts';
-import { nodeBox } from '#ui/drawing/geometry.ts';
+import { nodeBox } from '#view/ui/drawing/geometry.ts';
 
 export type Link = readonly [one: number, other: number];
 export type StageBox = readonly [middle: Point, size: Point];

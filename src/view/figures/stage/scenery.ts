@@ -1,13 +1,13 @@
 /** What stays the same on a board during a whole run, so that nothing jumps from one move to the next. */
 import { randomFrom } from '#base/random.ts';
-import type { BoardMove } from '#puzzles/board-moves.ts';
-import type { Game } from '#puzzles/game.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
-import { replayAll } from '#simulator/replay.ts';
+import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 import { gridFor, type StageGrid } from './stage-buttons.ts';
 import { factRows, serversOfOneKind, type FactRow } from './fact-rows.ts';
 import { distinctLinks, type Link } from './places.ts';
-import { bulkOf, tagsOf, type Hidden, type Tag } from '#figures/board/tags.ts';
+import { bulkOf, tagsOf, type Hidden, type Tag } from '#view/figures/board/tags.ts';
 
 export interface Scenery {
   /** The pairs of nodes that talk to each other. */

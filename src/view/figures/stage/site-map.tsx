@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import type { Point } from '#content/figures/drawing.ts';
-import { ServerBadge } from '#figures/pictures/server-badge.tsx';
-import table from '#figures/pictures/table.module.css';
-import type { Distances } from '#simulator/board.ts';
+import { ServerBadge } from '#view/figures/pictures/server-badge.tsx';
+import table from '#view/figures/pictures/table.module.css';
+import type { Distances } from '#simulation/simulator/board.ts';
 import { NodeItem, type ShownPosition } from './node-item.tsx';
 import css from './site-map.module.css';
 import { placementAt } from './stage-buttons.ts';

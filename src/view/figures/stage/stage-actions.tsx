@@ -1,11 +1,11 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { ActionButton } from '#figures/timeline/action-buttons.ts';
-import { ActionGrid } from '#figures/timeline/action-grid.tsx';
-import { Caption } from '#figures/timeline/caption.tsx';
-import { FAULTS, faultsAmong } from '#figures/timeline/faults.ts';
-import { rowsFor, slotted, type Slotted } from '#figures/timeline/slots.ts';
-import type { BoardState } from '#simulator/board.ts';
+import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
+import { ActionGrid } from '#view/figures/timeline/action-grid.tsx';
+import { Caption } from '#view/figures/timeline/caption.tsx';
+import { FAULTS, faultsAmong } from '#view/figures/timeline/faults.ts';
+import { rowsFor, slotted, type Slotted } from '#view/figures/timeline/slots.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
 import { onGrid, SHARED, stageButtons, type StageButton, type StageGrid } from './stage-buttons.ts';
 import { DROPS, type BoardControls } from './use-controls.ts';
 

@@ -1,10 +1,10 @@
 /** The buttons below the stage: one for each move that isn't made on a message. */
-import { most } from '#figures/pictures/sketch.ts';
-import type { ActionButton } from '#figures/timeline/action-buttons.ts';
-import type { Offer } from '#figures/timeline/offer.ts';
-import { rowsFor, type Slotted } from '#figures/timeline/slots.ts';
-import type { BoardMove } from '#puzzles/board-moves.ts';
-import type { BoardState, Handle } from '#simulator/board.ts';
+import { most } from '#view/figures/pictures/sketch.ts';
+import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
+import type { Offer } from '#view/figures/timeline/offer.ts';
+import { rowsFor, type Slotted } from '#view/figures/timeline/slots.ts';
+import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import type { BoardState, Handle } from '#simulation/simulator/board.ts';
 
 /** The room for the buttons of a whole game. */
 export interface StageGrid {

@@ -4,10 +4,10 @@
  */
 import type { ComponentChildren } from 'preact';
 import type { DrawnNode, Point } from '#content/figures/drawing.ts';
-import { canvas } from '#ui/drawing/canvas.ts';
-import { Cross, Crown, Node } from '#ui/drawing/parts.tsx';
-import { Wire } from '#ui/drawing/wire.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
+import { canvas } from '#view/ui/drawing/canvas.ts';
+import { Cross, Crown, Node } from '#view/ui/drawing/parts.tsx';
+import { Wire } from '#view/ui/drawing/wire.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import { along, type Link, type Place } from './places.ts';
 import css from './stage.module.css';
 

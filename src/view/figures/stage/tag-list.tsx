@@ -1,9 +1,9 @@
-import cellStyles from '#ui/answers/cell.module.css';
-import { classNames } from '#ui/styles/class-names.ts';
-import type { RowView } from '#figures/board/node-view.ts';
+import cellStyles from '#view/ui/answers/cell.module.css';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import type { RowView } from '#view/figures/board/node-view.ts';
 import css from './tags.module.css';
 import { Target } from './target.tsx';
-import { cellPrefix, tagWords, type Tag } from '#figures/board/tags.ts';
+import { cellPrefix, tagWords, type Tag } from '#view/figures/board/tags.ts';
 
 interface TagListProps {
   readonly tags: readonly Tag[];

@@ -1,7 +1,7 @@
 /** The words of everything on a board at which a player can point. Screen readers say them, and authors quote them. */
-import type { BoardNode, BoardState, Waits } from '#simulator/board.ts';
-import { chipsOf, type Chip } from '#figures/board/chips.ts';
-import { listWords, tagsOf, tagWords, type Hidden } from '#figures/board/tags.ts';
+import type { BoardNode, BoardState, Waits } from '#simulation/simulator/board.ts';
+import { chipsOf, type Chip } from '#view/figures/board/chips.ts';
+import { listWords, tagsOf, tagWords, type Hidden } from '#view/figures/board/tags.ts';
 
 export const logWords = ({ name, summary: { row } }: BoardNode): string | undefined =>
   row && `${name}: ${listWords(row)}`;

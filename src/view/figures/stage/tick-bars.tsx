@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { BoardState } from '#simulator/board.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
 import type { Seat } from './board-layout.ts';
 import css from './board.module.css';
 

@@ -1,10 +1,10 @@
 import { useMemo, useRef } from 'preact/hooks';
 import type { Point } from '#content/figures/drawing.ts';
-import type { BoardState } from '#simulator/board.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
 import { crownOf, type Seat } from './board-layout.ts';
 import { placeChips } from './chip-places.ts';
-import type { Chip } from '#figures/board/chips.ts';
-import { deliveryOf } from '#figures/board/choices.ts';
+import type { Chip } from '#view/figures/board/chips.ts';
+import { deliveryOf } from '#view/figures/board/choices.ts';
 import { TARGET, type StageBox, type StageRoom } from './places.ts';
 import { widthOfText, type Lettering } from './text-size.ts';
 import type { BoardControls } from './use-controls.ts';

@@ -1,9 +1,9 @@
 /** Remembers what the player has tapped on the board, and makes the moves. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { BoardMove } from '#puzzles/board-moves.ts';
-import type { BoardState, ForbiddenMove } from '#simulator/board.ts';
-import { chipsOf, selectedAfter, type Chip } from '#figures/board/chips.ts';
-import { deliveryOf } from '#figures/board/choices.ts';
+import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import type { BoardState, ForbiddenMove } from '#simulation/simulator/board.ts';
+import { chipsOf, selectedAfter, type Chip } from '#view/figures/board/chips.ts';
+import { deliveryOf } from '#view/figures/board/choices.ts';
 import { recentChips } from './recent-chips.ts';
 
 /** A node by its number, a chip by its key, or the fold. */

@@ -1,10 +1,10 @@
 import { useMemo } from 'preact/hooks';
-import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
+import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { headingWidth } from './fact-columns.ts';
 import { factRows, type FactRow } from './fact-rows.ts';
 import type { Scenery } from './scenery.ts';
-import { tagsOf, type Tag } from '#figures/board/tags.ts';
+import { tagsOf, type Tag } from '#view/figures/board/tags.ts';
 import type { Lettering } from './text-size.ts';
 
 interface Shown {

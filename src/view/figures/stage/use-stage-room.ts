@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { observeSize } from '#ui/layout/observe-size.ts';
+import { observeSize } from '#view/ui/layout/observe-size.ts';
 import type { StageRoom } from './places.ts';
 
 /** What a phone would measure. It is replaced before anything is painted. */

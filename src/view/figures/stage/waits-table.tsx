@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { Distances, BoardNode, Waits } from '#simulator/board.ts';
+import type { Distances, BoardNode, Waits } from '#simulation/simulator/board.ts';
 import { waitsWords } from './target-words.ts';
 import { Target } from './target.tsx';
 

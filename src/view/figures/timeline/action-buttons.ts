@@ -1,6 +1,6 @@
 /** The buttons below the strip: the named actions, one for each other move of a machine, and the faults. */
-import type { BoardState, Handle } from '#simulator/board.ts';
-import type { Budget } from '#simulator/world.ts';
+import type { BoardState, Handle } from '#simulation/simulator/board.ts';
+import type { Budget } from '#simulation/simulator/world.ts';
 import { FAULTS, faultsAmong, isFault, type Fault } from './faults.ts';
 import type { BoardButton, Offer } from './offer.ts';
 

@@ -1,6 +1,6 @@
 /** What stays the same during a game, including the room that keeps its buttons in place. */
-import { most } from '#figures/pictures/sketch.ts';
-import type { Budget } from '#simulator/world.ts';
+import { most } from '#view/figures/pictures/sketch.ts';
+import type { Budget } from '#simulation/simulator/world.ts';
 import { actionButtons, type Controls } from './action-buttons.ts';
 import type { Offer } from './offer.ts';
 import { stripLines, type StripSetting } from './strip-lines.ts';

@@ -1,8 +1,8 @@
 /** What a player may do only a limited number of times. */
 import { nounFor } from '#base/counted.ts';
-import type { Game } from '#puzzles/game.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { Budget, World } from '#simulator/world.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { Budget, World } from '#simulation/simulator/world.ts';
 import { ALL_FAULTS, FAULTS, type Fault } from './faults.ts';
 
 export const budgetIn = (state: unknown): Budget => (state as World<AnyProtocol>).budget;

@@ -1,9 +1,9 @@
 /** Chooses what a timeline says about the state of one machine. */
 import type { ComposedFact, RunTimeline } from '#content/simulations/run-timeline.ts';
-import type { Marks } from '#figures/play/marks.ts';
-import { cellWords, tagPhrase, tagsOf, type Hidden, type Tag } from '#figures/board/tags.ts';
-import type { BoardNode } from '#simulator/board.ts';
-import { filledIn, valuesIn, type Values } from '#puzzles/phrases.ts';
+import type { Marks } from '#view/figures/play/marks.ts';
+import { cellWords, tagPhrase, tagsOf, type Hidden, type Tag } from '#view/figures/board/tags.ts';
+import type { BoardNode } from '#simulation/simulator/board.ts';
+import { filledIn, valuesIn, type Values } from '#simulation/puzzles/phrases.ts';
 
 /** What a puzzle or a step says about its timeline. `hides` only counts if it names no facts. */
 export interface Telling extends RunTimeline {

@@ -1,10 +1,10 @@
 /** Edits the story of a run that is over, so that its cause and its outcome stand out. */
 import { listed } from '#base/listed.ts';
-import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
-import { isCutBetween } from '#figures/board/message-words.ts';
-import type { BoardState } from '#simulator/board.ts';
+import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
+import { isCutBetween } from '#view/figures/board/message-words.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
 import { decidingFacts, drawnLabel, type Telling } from './deciding-facts.ts';
-import { valuesIn } from '#puzzles/phrases.ts';
+import { valuesIn } from '#simulation/puzzles/phrases.ts';
 import { factEvent, type EventOf, type Story, type StoryEvent } from './story.ts';
 
 export interface Ending {

@@ -1,5 +1,5 @@
 /** Compares the deciding facts of one machine before and after a move. */
-import type { BoardNode } from '#simulator/board.ts';
+import type { BoardNode } from '#simulation/simulator/board.ts';
 import { isBlank, isRole, type DecidingFact } from './deciding-facts.ts';
 
 export interface Snapshot {

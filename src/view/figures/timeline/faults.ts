@@ -1,5 +1,5 @@
 /** A fault has one button, because it could hit many targets. The player taps a fault and then its target. */
-import type { Handle } from '#simulator/board.ts';
+import type { Handle } from '#simulation/simulator/board.ts';
 
 export const FAULTS = {
   drop: { budget: 'drops', label: 'Drop a message', question: 'Drop which message?' },

@@ -1,7 +1,7 @@
 /** Wraps and places the words of a timeline. A reader gives words to the nearest lane, so they must stay with their own. */
 import type { SceneNote } from '#content/figures/scene.ts';
-import { pillSize } from '#figures/pictures/pill-size.ts';
-import { linesOf, onCanvas, widthOf, write } from '#figures/pictures/sketch.ts';
+import { pillSize } from '#view/figures/pictures/pill-size.ts';
+import { linesOf, onCanvas, widthOf, write } from '#view/figures/pictures/sketch.ts';
 import type { Box, Sheet } from './sheet.ts';
 
 export interface Label extends Box {

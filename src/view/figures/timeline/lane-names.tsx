@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import type { Room } from '#figures/pictures/use-room.ts';
-import { Crown } from '#ui/drawing/parts.tsx';
+import type { Room } from '#view/figures/pictures/use-room.ts';
+import { Crown } from '#view/ui/drawing/parts.tsx';
 import type { Story } from './story.ts';
 import css from './timeline.module.css';
 

@@ -1,5 +1,5 @@
 /** Lays out a story that has a time axis. Every event is drawn at its exact time, and only its words move aside. */
-import { most, write } from '#figures/pictures/sketch.ts';
+import { most, write } from '#view/figures/pictures/sketch.ts';
 import { fullSpan, labelOn, type Label } from './labels.ts';
 import { drawRow, finishedLayout, type StoryLayout } from './lay-out-story.ts';
 import { rowsOf, type Row } from './rows.ts';

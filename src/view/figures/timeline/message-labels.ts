@@ -1,8 +1,8 @@
 /** Labels the buttons of the messages in flight, so that no two read the same. */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
-import { distinctLabel } from '#figures/board/chips.ts';
-import { labelOf } from '#puzzles/phrases.ts';
-import type { BoardMessage, BoardState } from '#simulator/board.ts';
+import { distinctLabel } from '#view/figures/board/chips.ts';
+import { labelOf } from '#simulation/puzzles/phrases.ts';
+import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 
 export interface LabelledMessage {
   readonly message: BoardMessage;

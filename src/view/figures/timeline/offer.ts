@@ -1,5 +1,5 @@
-import type { BoardMove } from '#puzzles/board-moves.ts';
-import type { BoardState, ForbiddenMove } from '#simulator/board.ts';
+import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import type { BoardState, ForbiddenMove } from '#simulation/simulator/board.ts';
 
 /** A position, and what can and can't be done in it. A named action is a move whose handle is on the board. */
 export interface Offer {

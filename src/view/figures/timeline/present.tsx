@@ -1,7 +1,7 @@
 import { Fragment, type VNode } from 'preact';
 import { groupedBy } from '#base/grouped-by.ts';
-import { longRow, nodeSentences, nodeView } from '#figures/board/node-view.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
+import { longRow, nodeSentences, nodeView } from '#view/figures/board/node-view.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { stripLines, type StripLine, type StripSetting } from './strip-lines.ts';
 import css from './timeline-board.module.css';
 

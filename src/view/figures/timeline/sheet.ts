@@ -1,7 +1,7 @@
 /** The canvas of a timeline while it is filled from the top. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { SceneNote } from '#content/figures/scene.ts';
-import { emptySketch, most, type Sketch } from '#figures/pictures/sketch.ts';
+import { emptySketch, most, type Sketch } from '#view/figures/pictures/sketch.ts';
 import type { StoryEvent } from './story.ts';
 
 /** The room that a part needs: where it begins and ends, and how far it reaches above and below its event. */

@@ -1,11 +1,11 @@
 /** Works out what the board of a lesson shows. */
 import { movesOfSolution } from '#content/actions/move.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { replayOf, stepBoard, type StepPlay } from '#figures/play/step-play.ts';
-import type { Game } from '#puzzles/game.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
-import { CLOCK, ROLE, type Hidden } from '#figures/board/tags.ts';
-import type { MovePath } from '#puzzles/play.ts';
+import { replayOf, stepBoard, type StepPlay } from '#view/figures/play/step-play.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import { CLOCK, ROLE, type Hidden } from '#view/figures/board/tags.ts';
+import type { MovePath } from '#simulation/puzzles/play.ts';
 import { isMissed, withEnding } from './ending.ts';
 import { faultsAmong } from './faults.ts';
 import { storyOf, withMessagesOf, withReceivers, type Story, type StoryEvent } from './story.ts';

@@ -1,7 +1,7 @@
 /** Draws what the machines know and hold: pills, log cells and the boxes of operations. */
 import type { DrawnCell } from '#content/figures/figure.ts';
-import { linesOf, most, onCanvas, sum, widthOf } from '#figures/pictures/sketch.ts';
-import { PILL_LINE, pillSize } from '#figures/pictures/pill-size.ts';
+import { linesOf, most, onCanvas, sum, widthOf } from '#view/figures/pictures/sketch.ts';
+import { PILL_LINE, pillSize } from '#view/figures/pictures/pill-size.ts';
 import { pillOn, spanOf, type Label, type Span } from './labels.ts';
 import { claim, type Box, type Sheet } from './sheet.ts';
 import type { EventOf } from './story.ts';

@@ -1,6 +1,6 @@
 /** Chooses the few facts that the strip shows for a machine. */
-import { cellWords, tagPhrase, tagsOf, type Tag } from '#figures/board/tags.ts';
-import type { BoardNode } from '#simulator/board.ts';
+import { cellWords, tagPhrase, tagsOf, type Tag } from '#view/figures/board/tags.ts';
+import type { BoardNode } from '#simulation/simulator/board.ts';
 import { stripFacts, type Telling } from './deciding-facts.ts';
 import { unbroken } from './unbroken.ts';
 

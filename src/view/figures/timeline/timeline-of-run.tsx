@@ -1,6 +1,6 @@
 import { useMemo } from 'preact/hooks';
-import type { Game } from '#puzzles/game.ts';
-import type { Replay } from '#simulator/replay.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import type { Replay } from '#simulation/simulator/replay.ts';
 import type { Telling } from './deciding-facts.ts';
 import { withEnding, type Ending } from './ending.ts';
 import { storyOf, withReceivers } from './story.ts';

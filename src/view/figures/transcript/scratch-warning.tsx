@@ -1,5 +1,5 @@
 import type { RecordPage } from '#content/compiled.ts';
-import { Notice } from '#ui/layout/notice.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import { Prose } from '../prose.tsx';
 
 /** Stands above the first line of a run that changes its servers, because readers copy commands from a transcript. */

@@ -1,5 +1,5 @@
-import { CopyButton } from '#ui/controls/copy-button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { CopyButton } from '#view/ui/controls/copy-button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Command } from './transcript-step.tsx';
 import css from './transcript.module.css';
 

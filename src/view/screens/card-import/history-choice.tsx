@@ -1,5 +1,5 @@
 import { counted } from '#base/counted.ts';
-import { OptionList } from '#ui/answers/option-list.tsx';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
 import styles from './import-screen.module.css';
 
 interface HistoryChoiceProps {

@@ -1,9 +1,9 @@
 import { counted } from '#base/counted.ts';
-import type { Settings } from '#progress/log/settings.ts';
-import { isWeekly, reviewMinutesOn } from '#planner/rhythm.ts';
-import { minutesForCards } from '#scheduling/review-time.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
-import type { PlannedSchedule } from '#services/cards/import-plan.ts';
+import type { Settings } from '#study/progress/log/settings.ts';
+import { isWeekly, reviewMinutesOn } from '#study/planner/rhythm.ts';
+import { minutesForCards } from '#study/scheduling/review-time.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import type { PlannedSchedule } from '#device/services/cards/import-plan.ts';
 
 /** Says what taking these schedules means for the learner's coming days. */
 export function outlookWords(schedules: readonly PlannedSchedule[], settings: Settings, today: StudyDay): string {

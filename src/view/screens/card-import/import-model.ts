@@ -1,15 +1,15 @@
 /** The steps of an import: choosing files or pasting text, the preview, and the result, which can be undone. */
 import { signal } from '@preact/signals';
-import { missingPartWords } from '#features/page/missing-part.tsx';
-import { notingInterruption } from '#services/backup/interruptions.ts';
-import { applyImport, undoImport } from '#services/cards/card-import.ts';
-import { imagesOfPlan, type NamedImage, storeImages } from '#services/cards/import-images.ts';
-import { removeUnusedImages } from '#services/images/unused-images.ts';
-import type { ImportPlan } from '#services/cards/import-plan.ts';
-import { type Chosen, openSource, type ImportSource } from '#services/cards/import-source.ts';
-import { openDraft } from '#services/device/drafts.ts';
-import type { Services } from '#services/services.ts';
-import { interruptibly } from '#services/study/interruptible.ts';
+import { missingPartWords } from '#view/features/page/missing-part.tsx';
+import { notingInterruption } from '#device/services/backup/interruptions.ts';
+import { applyImport, undoImport } from '#device/services/cards/card-import.ts';
+import { imagesOfPlan, type NamedImage, storeImages } from '#device/services/cards/import-images.ts';
+import { removeUnusedImages } from '#device/services/images/unused-images.ts';
+import type { ImportPlan } from '#device/services/cards/import-plan.ts';
+import { type Chosen, openSource, type ImportSource } from '#device/services/cards/import-source.ts';
+import { openDraft } from '#device/services/device/drafts.ts';
+import type { Services } from '#device/services/services.ts';
+import { interruptibly } from '#device/services/study/interruptible.ts';
 import { type ImportError, refusalWords } from './import-words.ts';
 import { type ImportChoices, type Preview, previewOf } from './preview.ts';
 

@@ -1,7 +1,7 @@
 import { type Signal, useSignal } from '@preact/signals';
 import { useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { imagesOfPlan } from '#services/cards/import-images.ts';
+import { imagesOfPlan } from '#device/services/cards/import-images.ts';
 import {
   changedOf,
   countCards,
@@ -12,10 +12,10 @@ import {
   withoutSchedules,
   withPairsParted,
   withUnmatchedAway,
-} from '#services/cards/import-plan.ts';
-import { ChoiceField } from '#features/cards/choice-field.tsx';
-import { DeckNameField } from '#features/cards/deck-name-field.tsx';
-import { FoldRow, Rows } from '#features/page/fold-row.tsx';
+} from '#device/services/cards/import-plan.ts';
+import { ChoiceField } from '#view/features/cards/choice-field.tsx';
+import { DeckNameField } from '#view/features/cards/deck-name-field.tsx';
+import { FoldRow, Rows } from '#view/features/page/fold-row.tsx';
 import { ColumnChoices, tableWords, Tick } from './column-choices.tsx';
 import { DeckChoices } from './deck-choices.tsx';
 import { HistoryChoice } from './history-choice.tsx';

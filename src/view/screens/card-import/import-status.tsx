@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { Rail } from '#ui/charts/rail.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
-import { moveFocus } from '#ui/layout/focus.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import { Rail } from '#view/ui/charts/rail.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import type { ImportModel } from './import-model.ts';
 import styles from './import-screen.module.css';
 

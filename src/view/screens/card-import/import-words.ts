@@ -7,16 +7,16 @@ import {
   LONGEST_HEADER_CHARACTERS,
   MOST_CARDS,
   MOST_ROWS,
-} from '#card-files/limits.ts';
-import { type ChangeKind, type LeftOutKind, type Remark, SPOKEN_TEXT } from '#card-files/remark.ts';
+} from '#study/card-files/limits.ts';
+import { type ChangeKind, type LeftOutKind, type Remark, SPOKEN_TEXT } from '#study/card-files/remark.ts';
 import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
-import { countCards, type ImportPlan, schedulesOf } from '#services/cards/import-plan.ts';
-import type { ImportSource, SourceError } from '#services/cards/import-source.ts';
-import type { ReadingError } from '#services/cards/source-preview.ts';
-import type { ImageError } from '#services/images/image-service.ts';
-import { backupErrorWords } from '#features/backup/backup-words.ts';
-import { storageErrorWords } from '#features/saving/storage-error-words.ts';
+import { countCards, type ImportPlan, schedulesOf } from '#device/services/cards/import-plan.ts';
+import type { ImportSource, SourceError } from '#device/services/cards/import-source.ts';
+import type { ReadingError } from '#device/services/cards/source-preview.ts';
+import type { ImageError } from '#device/services/images/image-service.ts';
+import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import { storageErrorWords } from '#view/features/saving/storage-error-words.ts';
 
 export type ImportError = ImageError | SourceError | ReadingError;
 

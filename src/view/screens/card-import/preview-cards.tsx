@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { ok } from '#base/result.ts';
-import type { FileCard } from '#card-files/file-card.ts';
-import { filledCells } from '#card-files/rows.ts';
+import type { FileCard } from '#study/card-files/file-card.ts';
+import { filledCells } from '#study/card-files/rows.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { partsOfText } from '#content/own-cards/own-card.ts';
-import { imageInSource } from '#services/cards/import-images.ts';
-import { type Services, ServicesContext, useServices } from '#services/services.ts';
-import { CardFace } from '#features/cards/card-face.tsx';
+import { imageInSource } from '#device/services/cards/import-images.ts';
+import { type Services, ServicesContext, useServices } from '#device/services/services.ts';
+import { CardFace } from '#view/features/cards/card-face.tsx';
 import type { PreviewStep } from './import-model.ts';
 import styles from './import-screen.module.css';
 import { shortened } from './import-words.ts';

@@ -1,10 +1,16 @@
 import { type ReadonlySignal, useComputed } from '@preact/signals';
 import { counted } from '#base/counted.ts';
-import { isNameTooLong } from '#features/cards/deck-name-field.tsx';
-import { tidiedName } from '#progress/decks/deck-naming.ts';
-import { changesHoldings, countCards, type ImportPlan, renamesDeck, schedulesOf } from '#services/cards/import-plan.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { isNameTooLong } from '#view/features/cards/deck-name-field.tsx';
+import { tidiedName } from '#study/progress/decks/deck-naming.ts';
+import {
+  changesHoldings,
+  countCards,
+  type ImportPlan,
+  renamesDeck,
+  schedulesOf,
+} from '#device/services/cards/import-plan.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Foot } from '#view/ui/layout/foot.tsx';
 import type { ImportModel, PreviewStep } from './import-model.ts';
 import styles from './import-screen.module.css';
 import { ImportStatus } from './import-status.tsx';

@@ -1,18 +1,18 @@
 /** What importing a source would do, with the learner's choices. */
 import { ok, type Result } from '#base/result.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import { schedulesOf } from '#services/cards/import-plan.ts';
-import type { ImportSource } from '#services/cards/import-source.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { schedulesOf } from '#device/services/cards/import-plan.ts';
+import type { ImportSource } from '#device/services/cards/import-source.ts';
 import {
   type CardsPreview,
   previewSource,
   type Reading,
   type ReadingError,
   type SourceChoices,
-} from '#services/cards/source-preview.ts';
-import type { Services } from '#services/services.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { readSettings } from '#services/study/settings.ts';
+} from '#device/services/cards/source-preview.ts';
+import type { Services } from '#device/services/services.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { readSettings } from '#device/services/study/settings.ts';
 import { newCardsWords, outlookWords } from './history-outlook.ts';
 
 export interface ImportChoices extends SourceChoices {

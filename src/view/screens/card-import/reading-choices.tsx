@@ -1,11 +1,11 @@
 /** The questions about a file that only the learner can answer for certain. Our guess is chosen until they do. */
 import { counted } from '#base/counted.ts';
-import type { StyleGuess } from '#card-files/markdown/markdown-cards.ts';
-import { type MarkdownStyle, markdownStyles } from '#card-files/markdown/styles.ts';
-import { filledCells } from '#card-files/rows.ts';
-import type { TableGuesses } from '#services/cards/source-preview.ts';
-import { OptionList } from '#ui/answers/option-list.tsx';
-import { ChoiceField } from '#features/cards/choice-field.tsx';
+import type { StyleGuess } from '#study/card-files/markdown/markdown-cards.ts';
+import { type MarkdownStyle, markdownStyles } from '#study/card-files/markdown/styles.ts';
+import { filledCells } from '#study/card-files/rows.ts';
+import type { TableGuesses } from '#device/services/cards/source-preview.ts';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
+import { ChoiceField } from '#view/features/cards/choice-field.tsx';
 import { HtmlChoice, Tick } from './column-choices.tsx';
 import type { ImportModel } from './import-model.ts';
 import { shortened } from './import-words.ts';

@@ -1,11 +1,11 @@
 /** The folded lists of what an import leaves out, changes or cannot match. */
 import { useState } from 'preact/hooks';
-import type { Remark } from '#card-files/remark.ts';
-import { filledCells } from '#card-files/rows.ts';
+import type { Remark } from '#study/card-files/remark.ts';
+import { filledCells } from '#study/card-files/rows.ts';
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
-import { type ImportPlan, shortenedOf } from '#services/cards/import-plan.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { FoldRow } from '#features/page/fold-row.tsx';
+import { type ImportPlan, shortenedOf } from '#device/services/cards/import-plan.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { FoldRow } from '#view/features/page/fold-row.tsx';
 import type { PreviewStep } from './import-model.ts';
 import styles from './import-screen.module.css';
 import { isLeftOut, rankOf, remarkWords, shortened } from './import-words.ts';

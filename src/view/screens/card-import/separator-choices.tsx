@@ -1,8 +1,8 @@
 /** Lets the learner choose the separator of a table, or type one that we haven't found. */
-import { separators } from '#card-files/separator.ts';
-import type { TableGuesses } from '#services/cards/source-preview.ts';
-import { OptionList } from '#ui/answers/option-list.tsx';
-import { ChoiceField } from '#features/cards/choice-field.tsx';
+import { separators } from '#study/card-files/separator.ts';
+import type { TableGuesses } from '#device/services/cards/source-preview.ts';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
+import { ChoiceField } from '#view/features/cards/choice-field.tsx';
 import type { ImportModel } from './import-model.ts';
 
 interface SeparatorProps {

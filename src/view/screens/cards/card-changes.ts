@@ -1,11 +1,11 @@
 /** What can be done to many cards at once. Each change knows the events that undo it, except for a reset. */
 import { counted } from '#base/counted.ts';
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import { deletionOf, revivalOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { deletionOf, revivalOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import { partsOfText } from '#content/own-cards/own-card.ts';
-import type { ListedCard } from '#services/cards/card-list.ts';
+import type { ListedCard } from '#device/services/cards/card-list.ts';
 
 export interface CardChange {
   /** The words on its button. */

@@ -1,12 +1,12 @@
 import { useMemo, useRef } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { type CardFilter, type CardState, noFilter } from '#services/cards/card-filter.ts';
-import type { CardList } from '#services/cards/card-list.ts';
-import { importDeck } from '#services/cards/decks.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { useMedia } from '#ui/layout/use-media.ts';
-import { Icon } from '#ui/styles/icon.tsx';
-import { ChoiceField, conceptOptions } from '#features/cards/choice-field.tsx';
+import { type CardFilter, type CardState, noFilter } from '#device/services/cards/card-filter.ts';
+import type { CardList } from '#device/services/cards/card-list.ts';
+import { importDeck } from '#device/services/cards/decks.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { useMedia } from '#view/ui/layout/use-media.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { ChoiceField, conceptOptions } from '#view/features/cards/choice-field.tsx';
 import styles from './cards-screen.module.css';
 import { importName, writtenDeck } from './named-decks.ts';
 

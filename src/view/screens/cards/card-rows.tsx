@@ -1,9 +1,9 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import { statusOf } from '#services/cards/card-status.ts';
-import type { CardList, ListedCard } from '#services/cards/card-list.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { CardLine } from '#features/cards/card-line.tsx';
-import { useShownRows } from '#features/page/list-state.ts';
+import { statusOf } from '#device/services/cards/card-status.ts';
+import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { CardLine } from '#view/features/cards/card-line.tsx';
+import { useShownRows } from '#view/features/page/list-state.ts';
 import { aboutCard } from './card-words.ts';
 import styles from './cards-screen.module.css';
 import type { NamedDeck } from './named-decks.ts';

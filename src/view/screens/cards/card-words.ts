@@ -1,11 +1,11 @@
 import type { Deck } from '#content/compiled.ts';
-import { isWeak } from '#progress/memory/weak-card.ts';
-import { needsChoice } from '#progress/writing/writing.ts';
-import type { CardList, ListedCard } from '#services/cards/card-list.ts';
-import { statusOf } from '#services/cards/card-status.ts';
-import { deckOf } from '#services/cards/study-card.ts';
-import { isAsked } from '#planner/plan.ts';
-import { dueWords } from '#planner/returns.ts';
+import { isWeak } from '#study/progress/memory/weak-card.ts';
+import { needsChoice } from '#study/progress/writing/writing.ts';
+import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
+import { statusOf } from '#device/services/cards/card-status.ts';
+import { deckOf } from '#device/services/cards/study-card.ts';
+import { isAsked } from '#study/planner/plan.ts';
+import { dueWords } from '#study/planner/returns.ts';
 import type { NamedDeck } from './named-decks.ts';
 
 export const conceptName = ({ concepts }: Deck, id: string): string | undefined =>

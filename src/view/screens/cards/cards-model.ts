@@ -1,17 +1,17 @@
 /** The list of cards: its filter, the cards that the learner has ticked, and the changes that they make. */
 import { computed, signal } from '@preact/signals';
 import { ok } from '#base/result.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import { type CardFilter, filterCards, noFilter } from '#services/cards/card-filter.ts';
-import { type CardList, readCardList } from '#services/cards/card-list.ts';
-import { type FirstCards, readFirstCards } from '#services/cards/first-cards.ts';
-import type { Services } from '#services/services.ts';
-import { interruptibly } from '#services/study/interruptible.ts';
-import { newVersion } from '#services/study/new-version.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
-import { storageErrorWords } from '#features/saving/storage-error-words.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { type CardFilter, filterCards, noFilter } from '#device/services/cards/card-filter.ts';
+import { type CardList, readCardList } from '#device/services/cards/card-list.ts';
+import { type FirstCards, readFirstCards } from '#device/services/cards/first-cards.ts';
+import type { Services } from '#device/services/services.ts';
+import { interruptibly } from '#device/services/study/interruptible.ts';
+import { newVersion } from '#device/services/study/new-version.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
+import { storageErrorWords } from '#view/features/saving/storage-error-words.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import type { CardChange } from './card-changes.ts';
 
 /** Says what has just happened. */

@@ -1,14 +1,14 @@
 /** Flashcards has three views: the decks, one deck, and all cards. They share a route, so the cards are read only once. */
 import type { VNode } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
-import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import { useWatched } from '#features/page/screen-model.ts';
-import { documentTitle, type Screen } from '#features/page/screen.ts';
-import { noFilter } from '#services/cards/card-filter.ts';
-import { deckNamesOfCard } from '#services/cards/decks.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import { useWatched } from '#view/features/page/screen-model.ts';
+import { documentTitle, type Screen } from '#view/features/page/screen.ts';
+import { noFilter } from '#device/services/cards/card-filter.ts';
+import { deckNamesOfCard } from '#device/services/cards/decks.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import { CardBrowser } from './card-browser.tsx';
 import { CardDetails } from './card-details.tsx';
 import { type CardsModel, createCardsModel } from './cards-model.ts';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Button } from '#ui/controls/button.tsx';
-import { moveFocus } from '#ui/layout/focus.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 import type { CardChange } from './card-changes.ts';
 
 interface ChangeButtonsProps {

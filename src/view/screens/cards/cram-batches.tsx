@@ -1,12 +1,12 @@
 import { counted } from '#base/counted.ts';
-import { BATCH_CARDS, type Cram, doneCount, hasBatches } from '#scheduling/cram.ts';
-import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { useFocus } from '#ui/layout/focus.ts';
-import { Milestone } from '#ui/layout/milestone.tsx';
+import { BATCH_CARDS, type Cram, doneCount, hasBatches } from '#study/scheduling/cram.ts';
+import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Foot } from '#view/ui/layout/foot.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { useFocus } from '#view/ui/layout/focus.ts';
+import { Milestone } from '#view/ui/layout/milestone.tsx';
 import styles from './cards-screen.module.css';
 import type { CramModel } from './cram-model.ts';
 

@@ -1,8 +1,8 @@
 import { counted } from '#base/counted.ts';
-import { queryOfFilter } from '#services/cards/card-filter.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import type { CardsModel } from './cards-model.ts';
 import { crammable, handOverTicked, startsWithCore, TICKED_QUERY } from './cram-round.ts';
 

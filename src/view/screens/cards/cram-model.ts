@@ -1,18 +1,18 @@
 /** A round of cramming. It changes no schedule, and is kept on the device so that it can be continued. */
 import { computed } from '@preact/signals';
-import { answerCram, endsBatch, openIndex, startCram } from '#scheduling/cram.ts';
-import { type StudyDay, studyDayOf } from '#scheduling/study-day.ts';
-import { filterOfQuery } from '#services/cards/card-filter.ts';
-import { type CardList, readCardList } from '#services/cards/card-list.ts';
-import type { StudyCard } from '#services/cards/study-card.ts';
-import type { EntryKey } from '#services/device/navigation-service.ts';
-import type { Services } from '#services/services.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
-import { isDoubleTap } from '#features/cards/double-tap.ts';
-import { prepareCards } from '#features/cards/prepare-cards.ts';
-import { keepLoading, stateOf } from '#features/page/screen-model.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { answerCram, endsBatch, openIndex, startCram } from '#study/scheduling/cram.ts';
+import { type StudyDay, studyDayOf } from '#study/scheduling/study-day.ts';
+import { filterOfQuery } from '#device/services/cards/card-filter.ts';
+import { type CardList, readCardList } from '#device/services/cards/card-list.ts';
+import type { StudyCard } from '#device/services/cards/study-card.ts';
+import type { EntryKey } from '#device/services/device/navigation-service.ts';
+import type { Services } from '#device/services/services.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
+import { isDoubleTap } from '#view/features/cards/double-tap.ts';
+import { prepareCards } from '#view/features/cards/prepare-cards.ts';
+import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { cardsToCram, startsWithCore, TICKED_CARDS, TICKED_QUERY } from './cram-round.ts';
 import { keepRound, keptRound, type CramRound } from './kept-rounds.ts';
 

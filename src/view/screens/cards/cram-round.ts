@@ -1,10 +1,10 @@
 /** Which cards a round of cramming asks, and in which order. */
 import { isOwnCardId, partOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import { isWeak } from '#progress/memory/weak-card.ts';
-import { type CardFilter, filterCards, filterOfQuery, queryOfFilter } from '#services/cards/card-filter.ts';
-import type { CardList, ListedCard } from '#services/cards/card-list.ts';
-import { statusOf } from '#services/cards/card-status.ts';
-import type { EntryKey, NavigationService } from '#services/device/navigation-service.ts';
+import { isWeak } from '#study/progress/memory/weak-card.ts';
+import { type CardFilter, filterCards, filterOfQuery, queryOfFilter } from '#device/services/cards/card-filter.ts';
+import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
+import { statusOf } from '#device/services/cards/card-status.ts';
+import type { EntryKey, NavigationService } from '#device/services/device/navigation-service.ts';
 import { keepRound, keptRound } from './kept-rounds.ts';
 
 /** Ticked cards are too many for an address, so the list hands them over to the history entry of the round. */

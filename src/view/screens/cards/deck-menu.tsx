@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { type CardFilter, queryOfFilter } from '#services/cards/card-filter.ts';
-import type { CardList } from '#services/cards/card-list.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
+import { type CardFilter, queryOfFilter } from '#device/services/cards/card-filter.ts';
+import type { CardList } from '#device/services/cards/card-list.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { ExportChosen } from './cards-foot.tsx';
 import type { CardsModel } from './cards-model.ts';
 import { RenameDialog } from './deck-renaming.tsx';

@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { DeckNameField, isNameTooLong } from '#features/cards/deck-name-field.tsx';
-import { storedNameOf, tidiedName } from '#progress/decks/deck-naming.ts';
-import type { Import } from '#progress/decks/imports.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { DeckNameField, isNameTooLong } from '#view/features/cards/deck-name-field.tsx';
+import { storedNameOf, tidiedName } from '#study/progress/decks/deck-naming.ts';
+import type { Import } from '#study/progress/decks/imports.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import type { CardsModel } from './cards-model.ts';
 import { renamingOf } from './import-changes.ts';
 

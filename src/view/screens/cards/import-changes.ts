@@ -2,11 +2,11 @@
 import { checksumOf } from '#base/checksum.ts';
 import { counted } from '#base/counted.ts';
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import { deckNamed, numberedName, storedNameOf } from '#progress/decks/deck-naming.ts';
-import { type Import, importChanged, keysOnlyOf, labelOn } from '#progress/decks/imports.ts';
-import { deletionOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import type { WritingRow } from '#progress/writing/writing.ts';
-import { type CardList, type ListedCard, writingsOf } from '#services/cards/card-list.ts';
+import { deckNamed, numberedName, storedNameOf } from '#study/progress/decks/deck-naming.ts';
+import { type Import, importChanged, keysOnlyOf, labelOn } from '#study/progress/decks/imports.ts';
+import { deletionOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import type { WritingRow } from '#study/progress/writing/writing.ts';
+import { type CardList, type ListedCard, writingsOf } from '#device/services/cards/card-list.ts';
 import type { CardChange } from './card-changes.ts';
 import { importName } from './named-decks.ts';
 

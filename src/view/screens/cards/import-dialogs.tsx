@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import type { Import } from '#progress/decks/imports.ts';
-import type { CardList } from '#services/cards/card-list.ts';
-import { readEditedKeys } from '#services/cards/edited-texts.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
+import type { Import } from '#study/progress/decks/imports.ts';
+import type { CardList } from '#device/services/cards/card-list.ts';
+import { readEditedKeys } from '#device/services/cards/edited-texts.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
 import type { CardChange } from './card-changes.ts';
 import { cardsOf, importsByFile, removalOf, splitOf } from './import-changes.ts';
 import { importName } from './named-decks.ts';

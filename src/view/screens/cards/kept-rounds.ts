@@ -1,6 +1,6 @@
 /** Keeps the learner's place in unfinished rounds of cramming on this device, outside the log. */
-import { type Cram, openIndex } from '#scheduling/cram.ts';
-import { keepText, keptText } from '#services/device/kept-text.ts';
+import { type Cram, openIndex } from '#study/scheduling/cram.ts';
+import { keepText, keptText } from '#device/services/device/kept-text.ts';
 
 export interface CramRound {
   readonly ids: readonly string[];

@@ -1,13 +1,13 @@
 /** The decks as Flashcards shows them, with their names and pictures. */
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { DEEPER_DECK_NAME, WRITTEN_DECK_NAME } from '#features/cards/deck-names.ts';
-import { deckNameOf } from '#progress/decks/deck-naming.ts';
-import type { Import } from '#progress/decks/imports.ts';
-import { queryOfFilter } from '#services/cards/card-filter.ts';
-import type { CardList } from '#services/cards/card-list.ts';
-import { conceptDeck, DEEPER_DECK, importDeck, WRITTEN_DECK } from '#services/cards/decks.ts';
-import type { Hue } from '#ui/styles/hue.ts';
+import { DEEPER_DECK_NAME, WRITTEN_DECK_NAME } from '#view/features/cards/deck-names.ts';
+import { deckNameOf } from '#study/progress/decks/deck-naming.ts';
+import type { Import } from '#study/progress/decks/imports.ts';
+import { queryOfFilter } from '#device/services/cards/card-filter.ts';
+import type { CardList } from '#device/services/cards/card-list.ts';
+import { conceptDeck, DEEPER_DECK, importDeck, WRITTEN_DECK } from '#device/services/cards/decks.ts';
+import type { Hue } from '#view/ui/styles/hue.ts';
 
 export interface CardsData {
   readonly modules: readonly ModuleSummary[];

@@ -1,12 +1,12 @@
 /** A search of the cards also finds the learner's wording of a retired card, which isn't in the list any more. */
 import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
-import { Rows } from '#features/page/fold-row.tsx';
-import type { CardList } from '#services/cards/card-list.ts';
-import { hasAllTerms } from '#services/cards/card-query.ts';
-import { findRetiredWordings, type RetiredWording } from '#services/cards/retired-cards.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Rows } from '#view/features/page/fold-row.tsx';
+import type { CardList } from '#device/services/cards/card-list.ts';
+import { hasAllTerms } from '#device/services/cards/card-query.ts';
+import { findRetiredWordings, type RetiredWording } from '#device/services/cards/retired-cards.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import styles from './cards-screen.module.css';
 
 export function findRetiredMatches(list: CardList | null, query: string): readonly RetiredWording[] {

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { counted } from '#base/counted.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import type { CardsModel } from './cards-model.ts';
 import styles from './cards-screen.module.css';
 

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { useAddress } from '#features/page/use-address.ts';
-import { filterOfQuery, queryOfFilter } from '#services/cards/card-filter.ts';
-import { findRetiredCards, getRetiredCardPath } from '#services/cards/retired-cards.ts';
-import type { Address } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
+import { useAddress } from '#view/features/page/use-address.ts';
+import { filterOfQuery, queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { findRetiredCards, getRetiredCardPath } from '#device/services/cards/retired-cards.ts';
+import type { Address } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 import type { CardsModel } from './cards-model.ts';
 import { TICKED_CARDS } from './cram-round.ts';
 

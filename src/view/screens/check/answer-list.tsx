@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
 import { nameOfQuestion } from '#content/questions/question-words.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
-import { WORD_GAP } from '#ui/text/word-gap.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 import type { CheckModel } from './check-model.ts';
 import { missingQuestionWords } from './missing-question.ts';
 

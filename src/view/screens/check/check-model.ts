@@ -1,18 +1,18 @@
 /** Runs the transitions of a check, and reads and writes the log for them. */
 import { computed } from '@preact/signals';
-import type { Confidence } from '#assessment/response.ts';
+import type { Confidence } from '#study/assessment/response.ts';
 import type { CheckBank, SectionSummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
-import { loadDrills } from '#services/content/load-drills.ts';
-import { visitRecord } from '#services/device/visits.ts';
-import type { Services } from '#services/services.ts';
-import type { AnswerDraft } from '#features/item/draft.ts';
-import { firstHalvesEnded } from '#features/modules/first-halves.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
-import { keepLoading, stateOf } from '#features/page/screen-model.ts';
-import { nextItem, openAttempt, startAttempt, withSubstitutes } from '#assessment/check-attempt.ts';
-import { readStanding } from '#services/study/read-standing.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
+import { loadDrills } from '#device/services/content/load-drills.ts';
+import { visitRecord } from '#device/services/device/visits.ts';
+import type { Services } from '#device/services/services.ts';
+import type { AnswerDraft } from '#view/features/item/draft.ts';
+import { firstHalvesEnded } from '#view/features/modules/first-halves.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
+import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
+import { nextItem, openAttempt, startAttempt, withSubstitutes } from '#study/assessment/check-attempt.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
 import {
   answerItem,
   answerVariant,

@@ -1,11 +1,11 @@
 /** The state of the screen of a check and its transitions. They are pure, so the model does all reading and writing. */
-import { mark } from '#assessment/mark.ts';
-import type { Response } from '#assessment/kinds.ts';
-import { listAnswersBySection } from '#assessment/reading-list.ts';
-import type { Confidence } from '#assessment/response.ts';
+import { mark } from '#study/assessment/mark.ts';
+import type { Response } from '#study/assessment/kinds.ts';
+import { listAnswersBySection } from '#study/assessment/reading-list.ts';
+import type { Confidence } from '#study/assessment/response.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemHead } from '#content/questions/item.ts';
-import type { CheckHistory } from '#progress/course/attempt-day.ts';
+import type { CheckHistory } from '#study/progress/course/attempt-day.ts';
 import {
   headOf,
   nextItem,
@@ -14,13 +14,13 @@ import {
   variantAfter,
   withAnswer,
   type CheckAnswer,
-} from '#assessment/check-attempt.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
-import type { PendingEvent } from '#services/journal/pending-event.ts';
-import type { DrillOf, DrillOptions } from '#assessment/drill-head.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { AnswerDraft } from '#features/item/draft.ts';
-import { responseOf } from '#features/item/kinds.ts';
+} from '#study/assessment/check-attempt.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
+import type { PendingEvent } from '#device/services/journal/pending-event.ts';
+import type { DrillOf, DrillOptions } from '#study/assessment/drill-head.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { AnswerDraft } from '#view/features/item/draft.ts';
+import { responseOf } from '#view/features/item/kinds.ts';
 import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';
 
 export interface CheckState {

@@ -1,8 +1,8 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Day } from '#planner/day.ts';
-import { isListed } from '#progress/course/standing.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import type { Day } from '#study/planner/day.ts';
+import { isListed } from '#study/progress/course/standing.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 
 /** Only the latest attempt, on the day that it was failed, says what the plan does next. */
 export function findModuleFailedToday(

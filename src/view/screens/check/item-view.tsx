@@ -1,16 +1,16 @@
 import { useMemo } from 'preact/hooks';
-import { asksTheSame } from '#assessment/check-draw.ts';
+import { asksTheSame } from '#study/assessment/check-draw.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
-import { focusHowSure, HowSure } from '#features/item/how-sure.tsx';
-import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import { AskedItem } from '#features/item/asked-item.tsx';
-import { useCollection } from '#features/memory/use-collection.ts';
-import { whenAskedAgain, whenMissReturns } from '#planner/returns.ts';
-import { nextItem } from '#assessment/check-attempt.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { focusHowSure, HowSure } from '#view/features/item/how-sure.tsx';
+import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import { AskedItem } from '#view/features/item/asked-item.tsx';
+import { useCollection } from '#view/features/memory/use-collection.ts';
+import { whenAskedAgain, whenMissReturns } from '#study/planner/returns.ts';
+import { nextItem } from '#study/assessment/check-attempt.ts';
 import type { OpenCheckItem } from './check-item.ts';
 import type { CheckModel } from './check-model.ts';
 

@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
-import { PASS_RIGHT } from '#assessment/check-result.ts';
-import type { CheckAnswer } from '#assessment/check-attempt.ts';
+import { PASS_RIGHT } from '#study/assessment/check-result.ts';
+import type { CheckAnswer } from '#study/assessment/check-attempt.ts';
 
 type JudgedAnswer = Pick<CheckAnswer, 'isRight' | 'confidence'>;
 

@@ -1,14 +1,14 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Item } from '#content/questions/item.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
-import { visitRecord } from '#services/device/visits.ts';
-import { useServices } from '#services/services.ts';
-import type { QuestionWork } from '#features/item/open-item.ts';
-import { stateOf } from '#features/page/screen-model.ts';
-import { ReturningQuestion } from '#features/item/returning-question.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { Milestone } from '#ui/layout/milestone.tsx';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
+import { visitRecord } from '#device/services/device/visits.ts';
+import { useServices } from '#device/services/services.ts';
+import type { QuestionWork } from '#view/features/item/open-item.ts';
+import { stateOf } from '#view/features/page/screen-model.ts';
+import { ReturningQuestion } from '#view/features/item/returning-question.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { ResultWays, type ResultProps } from './result-ways.tsx';
 
 interface Round {

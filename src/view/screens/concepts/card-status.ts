@@ -1,12 +1,12 @@
 /** The cards of a concept as its page shows them. */
 import type { DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
-import type { Collection } from '#planner/collection.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import type { CardHistory } from '#scheduling/card-history.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
-import { type CardStatus, statusOf } from '#services/cards/card-status.ts';
-import { dueWords } from '#planner/returns.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import type { CardHistory } from '#study/scheduling/card-history.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import { type CardStatus, statusOf } from '#device/services/cards/card-status.ts';
+import { dueWords } from '#study/planner/returns.ts';
 
 export interface CardWithStatus {
   readonly card: DeckCard;

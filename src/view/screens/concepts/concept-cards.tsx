@@ -1,8 +1,8 @@
 import { counted } from '#base/counted.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { LinkRow } from '#ui/controls/link-row.tsx';
-import { CardLine } from '#features/cards/card-line.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { CardLine } from '#view/features/cards/card-line.tsx';
 import { statusCounts, statusWords } from './card-status.ts';
 import type { ConceptModel } from './concept-model.ts';
 import { KeepConcept } from './keep-concept.tsx';

@@ -1,9 +1,9 @@
 import type { FamilySummary, ModuleSummary, QuestionSummary, RecordSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import type { Source } from '#content/reference/source.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import type { Params } from '#features/page/screen.ts';
-import { citedOrder } from '#features/reading/cited-order.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import type { Params } from '#view/features/page/screen.ts';
+import { citedOrder } from '#view/features/reading/cited-order.ts';
 
 export interface ConceptData {
   readonly concept: Concept;

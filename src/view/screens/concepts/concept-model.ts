@@ -1,19 +1,19 @@
 import { signal } from '@preact/signals';
-import { itemsOnMainSteps } from '#assessment/main-items.ts';
-import { situationsOf } from '#assessment/twins.ts';
+import { itemsOnMainSteps } from '#study/assessment/main-items.ts';
+import { situationsOf } from '#study/assessment/twins.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import type { Collection } from '#planner/collection.ts';
-import { isTaught } from '#progress/course/played-steps.ts';
-import { conceptLevels, type ConceptLevel } from '#progress/memory/concept-level.ts';
-import { readCardList } from '#services/cards/card-list.ts';
-import { cardsOfConcept } from '#planner/cards-of-concept.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import { isTaught } from '#study/progress/course/played-steps.ts';
+import { conceptLevels, type ConceptLevel } from '#study/progress/memory/concept-level.ts';
+import { readCardList } from '#device/services/cards/card-list.ts';
+import { cardsOfConcept } from '#study/planner/cards-of-concept.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { withStatus, type CardWithStatus } from './card-status.ts';
-import { conceptAction, type StudyAction } from '#features/cards/study-actions.ts';
-import { noFilter } from '#services/cards/card-filter.ts';
-import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
+import { conceptAction, type StudyAction } from '#view/features/cards/study-actions.ts';
+import { noFilter } from '#device/services/cards/card-filter.ts';
+import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
 
 export interface ConceptState {
   readonly isKept: boolean;

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
-import { conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { Services } from '#services/services.ts';
-import { keepLoading } from '#features/page/screen-model.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import { conceptLevels, type ConceptLevels } from '#study/progress/memory/concept-level.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { Services } from '#device/services/services.ts';
+import { keepLoading } from '#view/features/page/screen-model.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 
 export interface ConceptsState {
   readonly levels: ConceptLevels;

@@ -3,7 +3,7 @@
  */
 import { plainText } from '#content/text/markup.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { normalized, hasWordBeginning, wordsIn } from '#text-search/find-words.ts';
+import { normalized, hasWordBeginning, wordsIn } from '#study/text-search/find-words.ts';
 
 export interface Letter {
   /** In upper case, or "#" if the name does not begin with a letter. */

@@ -1,7 +1,12 @@
 import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
-import { strengthWords } from '#features/memory/memory-words.ts';
-import { type ConceptLevel, type LevelRequirement, MISS_STREAK, strengths } from '#progress/memory/concept-level.ts';
+import { strengthWords } from '#view/features/memory/memory-words.ts';
+import {
+  type ConceptLevel,
+  type LevelRequirement,
+  MISS_STREAK,
+  strengths,
+} from '#study/progress/memory/concept-level.ts';
 
 /** Why a concept has its level, and what the next one needs, in numbers that the learner can check. */
 export function LevelExplanation({ level }: { readonly level: ConceptLevel }): VNode {

@@ -1,12 +1,12 @@
-import { deletionOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { blankWriting, isPresent, type WritingRow } from '#progress/writing/writing.ts';
-import { designReviewQuery } from '#services/design-review/review-fields.ts';
-import { newVersion } from '#services/study/new-version.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
-import { keepLoading, stateOf } from '#features/page/screen-model.ts';
-import { withUnwritten } from '#features/writing/writing-model.ts';
+import { deletionOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { blankWriting, isPresent, type WritingRow } from '#study/progress/writing/writing.ts';
+import { designReviewQuery } from '#device/services/design-review/review-fields.ts';
+import { newVersion } from '#device/services/study/new-version.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
+import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
+import { withUnwritten } from '#view/features/writing/writing-model.ts';
 
 interface DesignReviewState {
   /**

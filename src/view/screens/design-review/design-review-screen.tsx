@@ -1,15 +1,15 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { QuestionPages } from '#content/compiled.ts';
-import { PageHeader } from '#features/page/page-header.tsx';
-import type { Screen } from '#features/page/screen.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import type { Hue } from '#ui/styles/hue.ts';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import type { Screen } from '#view/features/page/screen.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import type { Hue } from '#view/ui/styles/hue.ts';
 import { createDesignReviewModel } from './design-review-model.ts';
 import { KeptReviews } from './kept-reviews.tsx';
 import { ReviewForm } from './review-form.tsx';
 import { WorkedExamples } from './worked-examples.tsx';
-import { useWatched } from '#features/page/screen-model.ts';
-import { useAddress } from '#features/page/use-address.ts';
+import { useWatched } from '#view/features/page/screen-model.ts';
+import { useAddress } from '#view/features/page/use-address.ts';
 
 interface DesignReviewData {
   readonly pages: QuestionPages;

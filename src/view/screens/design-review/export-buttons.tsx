@@ -1,12 +1,12 @@
 import type { Question } from '#content/track.ts';
-import { designReviewMarkdown } from '#services/design-review/review-markdown.ts';
-import { fullHref } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { CopyButton } from '#ui/controls/copy-button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { saveFile } from '#features/files/save-file.ts';
-import type { Writing } from '#features/writing/use-writing.ts';
+import { designReviewMarkdown } from '#device/services/design-review/review-markdown.ts';
+import { fullHref } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { CopyButton } from '#view/ui/controls/copy-button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { saveFile } from '#view/features/files/save-file.ts';
+import type { Writing } from '#view/features/writing/use-writing.ts';
 
 interface ExportButtonsProps {
   readonly review: Writing;

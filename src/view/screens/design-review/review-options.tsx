@@ -6,12 +6,12 @@ import {
   PITFALL_LABEL,
   SOURCE_URL,
   type OptionPart,
-} from '#services/design-review/review-options.ts';
-import type { ReviewSummary } from '#services/design-review/review-summary.ts';
-import { OPTIONS_NOTE, optionScope } from '#services/design-review/review-words.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+} from '#device/services/design-review/review-options.ts';
+import type { ReviewSummary } from '#device/services/design-review/review-summary.ts';
+import { OPTIONS_NOTE, optionScope } from '#device/services/design-review/review-words.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import { WithCode } from '#view/ui/text/with-code.tsx';
 import styles from './design-review-screen.module.css';
 import { FoldTitle } from './review-parts.tsx';
 

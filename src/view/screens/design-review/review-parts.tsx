@@ -1,7 +1,7 @@
 /** Small components that several sections of a review use. */
 import type { VNode } from 'preact';
-import { WithCode } from '#ui/text/with-code.tsx';
-import { WORD_GAP } from '#ui/text/word-gap.ts';
+import { WithCode } from '#view/ui/text/with-code.tsx';
+import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 import styles from './design-review-screen.module.css';
 
 export const Bullets = ({ texts }: { readonly texts: readonly string[] }): VNode => (

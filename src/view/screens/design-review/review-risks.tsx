@@ -1,18 +1,18 @@
 import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
-import type { Writing } from '#features/writing/use-writing.ts';
-import { ACCEPTED, acceptedField } from '#services/design-review/review-fields.ts';
-import type { ReviewSummary, Risk } from '#services/design-review/review-summary.ts';
+import type { Writing } from '#view/features/writing/use-writing.ts';
+import { ACCEPTED, acceptedField } from '#device/services/design-review/review-fields.ts';
+import type { ReviewSummary, Risk } from '#device/services/design-review/review-summary.ts';
 import {
   countCaveat,
   riskCount,
   riskLabel,
   searchNotes,
   uncountedRisks,
-} from '#services/design-review/review-words.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+} from '#device/services/design-review/review-words.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { WithCode } from '#view/ui/text/with-code.tsx';
 import { Bullets, unfold } from './review-parts.tsx';
 import styles from './review-risks.module.css';
 

@@ -1,13 +1,13 @@
 import type { VNode } from 'preact';
-import type { Writing } from '#features/writing/use-writing.ts';
-import type { ReviewSetUp } from '#services/design-review/review-options.ts';
-import { warningsAbout } from '#services/design-review/review-words.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
+import type { Writing } from '#view/features/writing/use-writing.ts';
+import type { ReviewSetUp } from '#device/services/design-review/review-options.ts';
+import { warningsAbout } from '#device/services/design-review/review-words.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
 import styles from './design-review-screen.module.css';
 import { Bullets } from './review-parts.tsx';
 

@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { QuestionPages } from '#content/compiled.ts';
 import type { WorkedExample } from '#content/reference/worked-example.ts';
-import { Prose } from '#figures/prose.tsx';
-import { useServices } from '#services/services.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
-import { SourceList } from '#ui/text/source-list.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
-import { useAddress } from '#features/page/use-address.ts';
-import { citedOrder } from '#features/reading/cited-order.ts';
-import { References } from '#features/reading/references.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { useServices } from '#device/services/services.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import { SourceList } from '#view/ui/text/source-list.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { useAddress } from '#view/features/page/use-address.ts';
+import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { References } from '#view/features/reading/references.tsx';
 import styles from './design-review-screen.module.css';
 
 /**

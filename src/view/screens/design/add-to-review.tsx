@@ -1,23 +1,23 @@
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import type { SetUp } from '#design/model.ts';
-import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
+import type { SetUp } from '#simulation/design/model.ts';
+import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
 import { filedSetUpOf } from './filed-findings.ts';
 import type { Design } from './load-design.ts';
 import type { DesignReport } from './use-design-report.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
-import { reopenedCount, textsForAdding, type FiledSetUp } from '#services/design-review/filed-set-up.ts';
-import { designReviewPath, systemName } from '#services/design-review/review-fields.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { newVersion } from '#services/study/new-version.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { useFocus } from '#ui/layout/focus.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
+import { reopenedCount, textsForAdding, type FiledSetUp } from '#device/services/design-review/filed-set-up.ts';
+import { designReviewPath, systemName } from '#device/services/design-review/review-fields.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { newVersion } from '#device/services/study/new-version.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { useFocus } from '#view/ui/layout/focus.ts';
 
 interface AddToReviewProps {
   readonly design: Design;

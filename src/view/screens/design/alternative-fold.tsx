@@ -3,12 +3,12 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useId } from 'preact/hooks';
 import { capitalized } from '#base/capitalized.ts';
 import { listed } from '#base/listed.ts';
-import type { Alternative } from '#design/alternatives.ts';
-import type { SettingValues, SetUp } from '#design/model.ts';
-import { Prose } from '#figures/prose.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import type { Alternative } from '#simulation/design/alternatives.ts';
+import type { SettingValues, SetUp } from '#simulation/design/model.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { WithCode } from '#view/ui/text/with-code.tsx';
 import styles from './alternative-fold.module.css';
 import {
   alternativeTitle,

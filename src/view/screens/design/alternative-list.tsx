@@ -1,8 +1,8 @@
 /** The configurations that do better than the learner's. They aren't ranked, and none is called the best. */
 import type { JSX } from 'preact';
-import type { Alternative } from '#design/alternatives.ts';
-import type { DesignAnswer } from '#design/answers.ts';
-import { References } from '#features/reading/references.tsx';
+import type { Alternative } from '#simulation/design/alternatives.ts';
+import type { DesignAnswer } from '#simulation/design/answers.ts';
+import { References } from '#view/features/reading/references.tsx';
 import styles from './alternative-fold.module.css';
 import { AlternativeFold, type ComparedProps } from './alternative-fold.tsx';
 import type { Design } from './load-design.ts';

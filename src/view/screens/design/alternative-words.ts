@@ -2,13 +2,13 @@
 import { listed } from '#base/listed.ts';
 import type { DesignPage } from '#content/compiled.ts';
 import type { Change } from '#content/simulations/design.ts';
-import type { Alternative, VerdictEffect, Gain, Setback } from '#design/alternatives.ts';
-import { pairsOnlyIn, singleFaults } from '#design/answers.ts';
-import { settingsAfter } from '#design/changes.ts';
-import { holds } from '#design/condition.ts';
-import type { Setting, SettingValues, SetUp } from '#design/model.ts';
-import { countOf, easiestFinding } from '#design/risks.ts';
-import { unseenLossesOf } from '#design/unseen-losses.ts';
+import type { Alternative, VerdictEffect, Gain, Setback } from '#simulation/design/alternatives.ts';
+import { pairsOnlyIn, singleFaults } from '#simulation/design/answers.ts';
+import { settingsAfter } from '#simulation/design/changes.ts';
+import { holds } from '#simulation/design/condition.ts';
+import type { Setting, SettingValues, SetUp } from '#simulation/design/model.ts';
+import { countOf, easiestFinding } from '#simulation/design/risks.ts';
+import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
 import {
   anyOf,
   causeList,

@@ -1,6 +1,6 @@
 import { nounFor } from '#base/counted.ts';
-import type { DesignAnswer } from '#design/answers.ts';
-import type { SettingValues } from '#design/model.ts';
+import type { DesignAnswer } from '#simulation/design/answers.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
 import { differencesOf } from './alternative-words.ts';
 import { settingLine } from './finding-words.ts';
 import { operationsWords } from './no-alternative-words.ts';

@@ -1,8 +1,8 @@
 /** The parts of a written change, which the page and the export name alike. */
 import type { Change } from '#content/simulations/design.ts';
 import type { Source } from '#content/reference/source.ts';
-import { citedOrder } from '#features/reading/cited-order.ts';
-import { PITFALL_LABEL } from '#services/design-review/review-options.ts';
+import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { PITFALL_LABEL } from '#device/services/design-review/review-options.ts';
 
 export const CHANGE_LABELS = {
   price: 'Cost',

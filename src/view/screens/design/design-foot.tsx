@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
-import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
-import { StudyFoot } from '#ui/layout/study-foot.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Foot } from '#view/ui/layout/foot.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { WithCode } from '#view/ui/text/with-code.tsx';
 import { COMPARE_ID, showPart } from './show-part.ts';
 import { VerdictSummary, type VerdictPanelProps } from './verdict-panel.tsx';
 import type { Visit } from './visit.ts';

@@ -1,14 +1,14 @@
 /** Puts a set-up, its answers and its alternatives into the words that a design review keeps. */
 import type { DesignPage } from '#content/compiled.ts';
 import type { Change } from '#content/simulations/design.ts';
-import type { Alternative } from '#design/alternatives.ts';
-import type { DesignAnswer, Finding, FindingId } from '#design/answers.ts';
-import type { SetUp } from '#design/model.ts';
-import { findingPath, setUpPath } from '#design/paths.ts';
-import { modelRevisions } from '#design/revisions.ts';
-import { easiestFinding, ranked } from '#design/risks.ts';
-import type { FiledAlternative, FiledFinding, FiledSetUp } from '#services/design-review/filed-set-up.ts';
-import { CHANGE_LABEL } from '#services/design-review/review-options.ts';
+import type { Alternative } from '#simulation/design/alternatives.ts';
+import type { DesignAnswer, Finding, FindingId } from '#simulation/design/answers.ts';
+import type { SetUp } from '#simulation/design/model.ts';
+import { findingPath, setUpPath } from '#simulation/design/paths.ts';
+import { modelRevisions } from '#simulation/design/revisions.ts';
+import { easiestFinding, ranked } from '#simulation/design/risks.ts';
+import type { FiledAlternative, FiledFinding, FiledSetUp } from '#device/services/design-review/filed-set-up.ts';
+import { CHANGE_LABEL } from '#device/services/design-review/review-options.ts';
 import {
   alternativeTitle,
   changesOf,

@@ -1,7 +1,7 @@
 import type { CardText } from '#content/own-cards/own-card.ts';
-import type { DesignAnswer, Finding } from '#design/answers.ts';
-import type { SetUp } from '#design/model.ts';
-import { unseenLossesOf } from '#design/unseen-losses.ts';
+import type { DesignAnswer, Finding } from '#simulation/design/answers.ts';
+import type { SetUp } from '#simulation/design/model.ts';
+import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
 import { assumptionOf, findingVerdict, ruledOutWords, settingLines } from './finding-words.ts';
 import type { Design } from './load-design.ts';
 import { withCodeOnly } from './with-code-only.ts';

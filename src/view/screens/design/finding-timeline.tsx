@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { Finding } from '#design/answers.ts';
-import { Present, PresentInRows } from '#figures/timeline/present.tsx';
-import type { StripSetting } from '#figures/timeline/strip-lines.ts';
-import { Timeline } from '#figures/timeline/timeline.tsx';
+import type { Finding } from '#simulation/design/answers.ts';
+import { Present, PresentInRows } from '#view/figures/timeline/present.tsx';
+import type { StripSetting } from '#view/figures/timeline/strip-lines.ts';
+import { Timeline } from '#view/figures/timeline/timeline.tsx';
 import { storyOfFinding } from './story-of-finding.ts';
 
 interface FindingTimelineProps {

@@ -2,10 +2,10 @@
 import { capitalized } from '#base/capitalized.ts';
 import { listed } from '#base/listed.ts';
 import type { DesignPage } from '#content/compiled.ts';
-import { singleFaults, type DesignAnswer, type Finding } from '#design/answers.ts';
-import { faultNames, faultPlurals, MOST_FAULTS, type FaultKind } from '#design/faults.ts';
-import type { DesignModel, DesignQuestion, Setting, SettingValues, SetUp } from '#design/model.ts';
-import { countOf } from '#design/risks.ts';
+import { singleFaults, type DesignAnswer, type Finding } from '#simulation/design/answers.ts';
+import { faultNames, faultPlurals, MOST_FAULTS, type FaultKind } from '#simulation/design/faults.ts';
+import type { DesignModel, DesignQuestion, Setting, SettingValues, SetUp } from '#simulation/design/model.ts';
+import { countOf } from '#simulation/design/risks.ts';
 import { fittingAssumption, type OutsideRisk } from './outside-counts.ts';
 
 const numbers = ['no', 'one', 'two', 'three'];

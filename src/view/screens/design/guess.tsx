@@ -1,12 +1,12 @@
 /** Before the first verdict, the learner can guess how many faults it takes to lose data. The guess ignores lost zones. */
 import type { JSX } from 'preact';
 import { capitalized } from '#base/capitalized.ts';
-import type { DesignAnswer } from '#design/answers.ts';
-import { MOST_FAULTS } from '#design/faults.ts';
-import type { DesignModel, DesignQuestion, SettingValues } from '#design/model.ts';
-import { countOf } from '#design/risks.ts';
-import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
-import { TryList } from '#ui/answers/try-list.tsx';
+import type { DesignAnswer } from '#simulation/design/answers.ts';
+import { MOST_FAULTS } from '#simulation/design/faults.ts';
+import type { DesignModel, DesignQuestion, SettingValues } from '#simulation/design/model.ts';
+import { countOf } from '#simulation/design/risks.ts';
+import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
+import { TryList } from '#view/ui/answers/try-list.tsx';
 import { faultCount } from './finding-words.ts';
 import type { Visit } from './visit.ts';
 

@@ -1,13 +1,13 @@
 /** One row for each question, the worst first. A row opens the run that shows its harm. */
 import type { JSX } from 'preact';
-import type { DesignAnswer } from '#design/answers.ts';
-import type { SetUp } from '#design/model.ts';
-import { findingPath, type FindingName } from '#design/paths.ts';
-import { easiestFinding, ranked } from '#design/risks.ts';
-import { unseenLossesOf, unseenQuestionOf } from '#design/unseen-losses.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Icon } from '#ui/styles/icon.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import type { DesignAnswer } from '#simulation/design/answers.ts';
+import type { SetUp } from '#simulation/design/model.ts';
+import { findingPath, type FindingName } from '#simulation/design/paths.ts';
+import { easiestFinding, ranked } from '#simulation/design/risks.ts';
+import { unseenLossesOf, unseenQuestionOf } from '#simulation/design/unseen-losses.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { WithCode } from '#view/ui/text/with-code.tsx';
 import {
   assumptionOf,
   causeWords,

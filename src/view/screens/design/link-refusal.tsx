@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { WithCode, withoutBackticks } from '#ui/text/with-code.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { WithCode, withoutBackticks } from '#view/ui/text/with-code.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** Takes the place of the whole screen, so that nobody mistakes other answers for those of the link. */
 export function LinkRefusal({ reason, children }: { readonly reason: string; readonly children: ComponentChildren }) {

@@ -1,11 +1,11 @@
 /** What a model rests on and what it leaves out. These must stand inside `References` with the design's sources. */
 import type { DesignPage } from '#content/compiled.ts';
-import { Prose } from '#figures/prose.tsx';
-import { outagePath } from '#progress/course/outages.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
-import { SourceList } from '#ui/text/source-list.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { outagePath } from '#study/progress/course/outages.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import { SourceList } from '#view/ui/text/source-list.tsx';
 import styles from './design-screen.module.css';
 import type { Design } from './load-design.ts';
 

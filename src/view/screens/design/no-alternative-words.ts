@@ -1,8 +1,8 @@
 /** Says why a set-up or one of its risks is compared with nothing. */
 import { listed } from '#base/listed.ts';
 import type { DesignPage } from '#content/compiled.ts';
-import type { UnlistedChange } from '#design/combinations.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
+import type { UnlistedChange } from '#simulation/design/combinations.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import { isPartOf, type Risk } from './risk-alternatives.ts';
 import { SEARCH_FAILED, type DesignReport } from './use-design-report.ts';
 

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
-import type { DesignAnswer, Finding } from '#design/answers.ts';
-import type { DesignModel, SetUp } from '#design/model.ts';
-import { findingPath, namedFinding, type FindingName } from '#design/paths.ts';
-import { href } from '#services/device/navigation-service.ts';
+import type { DesignAnswer, Finding } from '#simulation/design/answers.ts';
+import type { DesignModel, SetUp } from '#simulation/design/model.ts';
+import { findingPath, namedFinding, type FindingName } from '#simulation/design/paths.ts';
+import { href } from '#device/services/device/navigation-service.ts';
 import css from './design-run.module.css';
 import { faultList } from './finding-words.ts';
 

@@ -1,10 +1,10 @@
 /** The counts that the small print of a set-up names, so that no headline or label is more comforting than that. */
 import type { DesignPage } from '#content/compiled.ts';
 import type { Assumption } from '#content/simulations/design.ts';
-import type { DesignAnswer } from '#design/answers.ts';
-import { holds } from '#design/condition.ts';
-import type { SettingValues } from '#design/model.ts';
-import { countOf } from '#design/risks.ts';
+import type { DesignAnswer } from '#simulation/design/answers.ts';
+import { holds } from '#simulation/design/condition.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { countOf } from '#simulation/design/risks.ts';
 
 /** A harm that takes fewer faults outside the model than in it. */
 export interface OutsideRisk {

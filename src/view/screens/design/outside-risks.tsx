@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
-import { ranked } from '#design/risks.ts';
-import { unseenLossesOf, unseenQuestionOf } from '#design/unseen-losses.ts';
-import { Prose } from '#figures/prose.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { ranked } from '#simulation/design/risks.ts';
+import { unseenLossesOf, unseenQuestionOf } from '#simulation/design/unseen-losses.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { WithCode } from '#view/ui/text/with-code.tsx';
 import { assumptionOf } from './finding-words.ts';
 import type { AnswersProps } from './harm-rows.tsx';
 import { isReassuring, outsideRiskOf } from './outside-counts.ts';

@@ -1,9 +1,9 @@
 import type { DesignPage } from '#content/compiled.ts';
-import type { Finding, FindingId } from '#design/answers.ts';
-import type { SetUp } from '#design/model.ts';
-import { completeSettings } from '#design/settings.ts';
-import { seenOn } from '#figures/transcript/seen-on.ts';
-import { href } from '#services/device/navigation-service.ts';
+import type { Finding, FindingId } from '#simulation/design/answers.ts';
+import type { SetUp } from '#simulation/design/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import { seenOn } from '#view/figures/transcript/seen-on.ts';
+import { href } from '#device/services/device/navigation-service.ts';
 import type { Design } from './load-design.ts';
 
 interface RecordLinkProps {

@@ -1,6 +1,6 @@
-import type { Alternative } from '#design/alternatives.ts';
-import type { DesignAnswer, FindingId } from '#design/answers.ts';
-import { countOf } from '#design/risks.ts';
+import type { Alternative } from '#simulation/design/alternatives.ts';
+import type { DesignAnswer, FindingId } from '#simulation/design/answers.ts';
+import { countOf } from '#simulation/design/risks.ts';
 import type { DesignReport } from './use-design-report.ts';
 
 /** A question's risk, or with a scope, one of its findings. */

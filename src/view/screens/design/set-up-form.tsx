@@ -1,11 +1,11 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { capitalized } from '#base/capitalized.ts';
-import { faultKinds, faultNames, type FaultKind } from '#design/faults.ts';
-import type { Setting, SetUp } from '#design/model.ts';
-import { completeSettings } from '#design/settings.ts';
-import { WithCode } from '#ui/text/with-code.tsx';
-import { Prose } from '#figures/prose.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { faultKinds, faultNames, type FaultKind } from '#simulation/design/faults.ts';
+import type { Setting, SetUp } from '#simulation/design/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import { WithCode } from '#view/ui/text/with-code.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './design-screen.module.css';
 import type { Design } from './load-design.ts';
 

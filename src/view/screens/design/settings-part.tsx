@@ -1,7 +1,7 @@
 import type { Ref, VNode } from 'preact';
-import type { SetUp } from '#design/model.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import type { SetUp } from '#simulation/design/model.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './design-screen.module.css';
 import { settingLines } from './finding-words.ts';
 import type { Design } from './load-design.ts';

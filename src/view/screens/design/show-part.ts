@@ -1,6 +1,6 @@
-import type { DesignAnswer } from '#design/answers.ts';
-import { bringIntoView } from '#ui/layout/bring-into-view.ts';
-import { moveFocus } from '#ui/layout/focus.ts';
+import type { DesignAnswer } from '#simulation/design/answers.ts';
+import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 
 export const COMPARE_ID = 'compare';
 export const OUTSIDE_RISKS_ID = 'outside-risks';

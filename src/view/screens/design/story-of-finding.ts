@@ -1,11 +1,11 @@
 /** Turns the events that a design model has stated for each step of a run into the story of a timeline. */
 import { groupedBy } from '#base/grouped-by.ts';
-import type { Finding } from '#design/answers.ts';
-import { mark, type MarkKind, type StepEvent } from '#design/step-events.ts';
-import { isCutBetween } from '#figures/board/message-words.ts';
-import { lanesOf, type Story, type StoryEvent } from '#figures/timeline/story.ts';
-import type { BoardMessage, BoardNode, BoardState } from '#simulator/board.ts';
-import { withoutBackticks } from '#ui/text/with-code.tsx';
+import type { Finding } from '#simulation/design/answers.ts';
+import { mark, type MarkKind, type StepEvent } from '#simulation/design/step-events.ts';
+import { isCutBetween } from '#view/figures/board/message-words.ts';
+import { lanesOf, type Story, type StoryEvent } from '#view/figures/timeline/story.ts';
+import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import { withoutBackticks } from '#view/ui/text/with-code.tsx';
 
 interface Context {
   readonly move: number;

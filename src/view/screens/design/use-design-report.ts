@@ -1,12 +1,12 @@
 /** Searches the set-up that a component shows, and remembers the latest results, so that going back needs no search. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Alternative } from '#design/alternatives.ts';
-import type { DesignAnswers } from '#design/answers.ts';
-import type { ChangeRule } from '#design/changes.ts';
-import type { Combinations } from '#design/combinations.ts';
-import type { SetUp } from '#design/model.ts';
-import type { DesignReply } from '#design/replies.ts';
-import { searchDesign } from '#services/design/search-design.ts';
+import type { Alternative } from '#simulation/design/alternatives.ts';
+import type { DesignAnswers } from '#simulation/design/answers.ts';
+import type { ChangeRule } from '#simulation/design/changes.ts';
+import type { Combinations } from '#simulation/design/combinations.ts';
+import type { SetUp } from '#simulation/design/model.ts';
+import type { DesignReply } from '#simulation/design/replies.ts';
+import { searchDesign } from '#device/services/design/search-design.ts';
 
 /** What is known about one set-up so far. Each part is `null` until the search has it. */
 export interface DesignReport {

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import type { EntryKey } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
+import type { EntryKey } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 
 const TOGGLED_FOLDS: EntryKey<readonly string[]> = { name: 'toggledFolds' };
 

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { DesignModel } from '#design/model.ts';
-import { setUpFragment } from '#design/set-up-link.ts';
-import { useAddress } from '#features/page/use-address.ts';
-import type { Address } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
+import type { DesignModel } from '#simulation/design/model.ts';
+import { setUpFragment } from '#simulation/design/set-up-link.ts';
+import { useAddress } from '#view/features/page/use-address.ts';
+import type { Address } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 import { firstVisit, VISIT, visitOfLink, type Visit } from './visit.ts';
 
 interface VisitState {

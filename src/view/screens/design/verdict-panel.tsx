@@ -1,5 +1,5 @@
 import type { JSX, Ref } from 'preact';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { WithCode } from '#view/ui/text/with-code.tsx';
 import { isReassuring } from './outside-counts.ts';
 import { OUTSIDE_RISKS_ID, rowId, showPart } from './show-part.ts';
 import { verdictSummary, type VerdictWords } from './verdict-words.ts';

@@ -1,11 +1,11 @@
 /** The text and colour of the verdict's panel. The headline is about data, and good news always comes with its conditions. */
 import { assert } from '#base/assert.ts';
 import type { DesignPage } from '#content/compiled.ts';
-import type { DesignAnswer } from '#design/answers.ts';
-import { faultNames } from '#design/faults.ts';
-import type { SetUp } from '#design/model.ts';
-import { countOf, easiestFinding, ranked } from '#design/risks.ts';
-import { unseenLossesOf } from '#design/unseen-losses.ts';
+import type { DesignAnswer } from '#simulation/design/answers.ts';
+import { faultNames } from '#simulation/design/faults.ts';
+import type { SetUp } from '#simulation/design/model.ts';
+import { countOf, easiestFinding, ranked } from '#simulation/design/risks.ts';
+import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
 import { asSentence, outsideWords, ruledOutWords, SEARCH_SCOPE, sentences, sufficientFaults } from './finding-words.ts';
 import { fittingAssumption, outsideRiskOf, type OutsideRisk } from './outside-counts.ts';
 import { withCodeOnly } from './with-code-only.ts';

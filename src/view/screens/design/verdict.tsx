@@ -1,7 +1,7 @@
 /** What the page says about a configuration: the panel, a row for each harm, the risks outside the model, and alternatives. */
 import type { JSX } from 'preact';
-import type { SettingValues } from '#design/model.ts';
-import { Button } from '#ui/controls/button.tsx';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import { AddToReview } from './add-to-review.tsx';
 import { Comparison } from './alternative-list.tsx';
 import { GuessFeedback } from './guess.tsx';

@@ -1,9 +1,9 @@
 /** What a learner has entered, guessed and tried for one model. The history entry holds it, so a run or a lesson loses nothing. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { DesignModel, SettingValues, SetUp } from '#design/model.ts';
-import { setUpFragment, setUpOfFragment } from '#design/set-up-link.ts';
-import { completeSettings } from '#design/settings.ts';
-import type { EntryKey } from '#services/device/navigation-service.ts';
+import type { DesignModel, SettingValues, SetUp } from '#simulation/design/model.ts';
+import { setUpFragment, setUpOfFragment } from '#simulation/design/set-up-link.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import type { EntryKey } from '#device/services/device/navigation-service.ts';
 
 export interface Visit {
   readonly setUp: SetUp;

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
-import { assessmentOf, optionsOf, refusalOf, sizeOf } from '#lab/assessment.ts';
-import type { LabSettings } from '#lab/settings.ts';
-import { timeLabel } from '#lab/words.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { assessmentOf, optionsOf, refusalOf, sizeOf } from '#simulation/lab/assessment.ts';
+import type { LabSettings } from '#simulation/lab/settings.ts';
+import { timeLabel } from '#simulation/lab/words.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import type { LabModel } from './lab-model.ts';
 import { LabNumber } from './lab-number.tsx';
 import form from './lab-fields.module.css';

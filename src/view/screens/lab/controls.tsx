@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
-import { PlayerButton } from '#figures/player/player-button.tsx';
-import { moveSentence } from '#simulator/sentence.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { PlayerSymbol } from '#ui/controls/player-symbol.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import { PlayerButton } from '#view/figures/player/player-button.tsx';
+import { moveSentence } from '#simulation/simulator/sentence.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { PlayerSymbol } from '#view/ui/controls/player-symbol.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
 import { narrationOf } from './narration.tsx';

@@ -1,6 +1,6 @@
-import { Icon } from '#ui/styles/icon.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { activeFaults, type ActiveFault } from '#lab/active-faults.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { activeFaults, type ActiveFault } from '#simulation/lab/active-faults.ts';
 import styles from './lab-screen.module.css';
 import type { LabModel } from './lab-model.ts';
 import { narrationOf } from './narration.tsx';

@@ -1,9 +1,9 @@
 import { batch, signal } from '@preact/signals';
-import type { LabSetUp } from '#lab/lab-set-up.ts';
-import { healthyNetwork, type LabSettings } from '#lab/settings.ts';
-import { harmfulRun } from '#lab/unlucky-run.ts';
-import type { Move } from '#simulator/move.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
+import type { LabSetUp } from '#simulation/lab/lab-set-up.ts';
+import { healthyNetwork, type LabSettings } from '#simulation/lab/settings.ts';
+import { harmfulRun } from '#simulation/lab/unlucky-run.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { LabState } from './lab-state.ts';
 
 /** A phone tries this many in some ten seconds. */

@@ -1,22 +1,22 @@
 import { useMemo, useState } from 'preact/hooks';
 import { plainText } from '#content/text/markup.ts';
-import { siteOrigin } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { RunDiagram } from '#figures/player/run-diagram.tsx';
-import { StepList } from '#figures/player/step-list.tsx';
+import { siteOrigin } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
+import { StepList } from '#view/figures/player/step-list.tsx';
 import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
-import type { Kept } from '#lab/lab-run.ts';
-import { momentOf } from '#lab/moment.ts';
+import type { Kept } from '#simulation/lab/lab-run.ts';
+import { momentOf } from '#simulation/lab/moment.ts';
 import past from './history.module.css';
 import styles from './lab-screen.module.css';
 import { labWindow } from './lab-window.ts';
 import { labHref } from './settings-link.ts';
-import { linkText } from '#lab/settings-text.ts';
-import { operationLines, timeText } from '#lab/words.ts';
-import { CopyLink } from '#features/page/copy-link.tsx';
+import { linkText } from '#simulation/lab/settings-text.ts';
+import { operationLines, timeText } from '#simulation/lab/words.ts';
+import { CopyLink } from '#view/features/page/copy-link.tsx';
 
 interface HistoryPartProps {
   readonly model: LabModel;

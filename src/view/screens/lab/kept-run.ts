@@ -3,12 +3,12 @@
  * which the reader left the lab, and the browser's buttons or a reload lead there again.
  */
 import { useLayoutEffect } from 'preact/hooks';
-import type { LabSettings } from '#lab/settings.ts';
-import { linkText } from '#lab/settings-text.ts';
-import { keepText, keptText } from '#services/device/kept-text.ts';
-import type { EntryKey, NavigationService } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import type { LabSettings } from '#simulation/lab/settings.ts';
+import { linkText } from '#simulation/lab/settings-text.ts';
+import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import type { EntryKey, NavigationService } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import type { LabModel } from './lab-model.ts';
 import { settingsIn } from './settings-link.ts';
 

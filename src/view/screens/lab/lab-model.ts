@@ -1,16 +1,16 @@
 /** Everything that the lab's screen can read and do. Its parts share one `LabState`. */
 import { batch } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import type { ActiveFault } from '#lab/active-faults.ts';
-import { lasting } from '#lab/comparison/changes.ts';
-import type { Comparison } from '#lab/comparison/compare.ts';
-import { comparisonSettings } from '#lab/comparison/comparison-link.ts';
-import type { Side } from '#lab/comparison/parting.ts';
-import type { Mark } from '#lab/comparison/timeline.ts';
-import { createLabRun, nothingYet } from '#lab/lab-run.ts';
-import { defaultSettings, firstSettings, type LabSettings, type Past } from '#lab/settings.ts';
-import { placeOf, takeTo } from '#lab/start-run.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
+import type { ActiveFault } from '#simulation/lab/active-faults.ts';
+import { lasting } from '#simulation/lab/comparison/changes.ts';
+import type { Comparison } from '#simulation/lab/comparison/compare.ts';
+import { comparisonSettings } from '#simulation/lab/comparison/comparison-link.ts';
+import type { Side } from '#simulation/lab/comparison/parting.ts';
+import type { Mark } from '#simulation/lab/comparison/timeline.ts';
+import { createLabRun, nothingYet } from '#simulation/lab/lab-run.ts';
+import { defaultSettings, firstSettings, type LabSettings, type Past } from '#simulation/lab/settings.ts';
+import { placeOf, takeTo } from '#simulation/lab/start-run.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { createHarmSearch } from './harm-search.ts';
 import { createLabState, type LabState } from './lab-state.ts';
 import { createPlayback } from './playback.ts';

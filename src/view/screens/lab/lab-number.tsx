@@ -1,7 +1,7 @@
 import { useId, useState } from 'preact/hooks';
-import { ambiguityWords, numberText, numberTyped } from '#ui/controls/number-typed.ts';
+import { ambiguityWords, numberText, numberTyped } from '#view/ui/controls/number-typed.ts';
 import styles from './lab-fields.module.css';
-import type { Span } from '#lab/settings.ts';
+import type { Span } from '#simulation/lab/settings.ts';
 
 interface LabNumberProps {
   readonly label: string;

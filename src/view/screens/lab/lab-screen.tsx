@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import type { Screen } from '#features/page/screen.ts';
-import { StudyFrame } from '#ui/layout/study-frame.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import type { Screen } from '#view/features/page/screen.ts';
+import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './lab-page.module.css';
 
 export const labScreen: Screen<object> = {

@@ -4,12 +4,12 @@
  */
 import { batch, signal } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import type { Comparison } from '#lab/comparison/compare.ts';
-import { startCompared } from '#lab/comparison/comparison-link.ts';
-import type { LabSettings } from '#lab/settings.ts';
-import { momentOf, type Moment } from '#lab/moment.ts';
-import type { StartedRun } from '#lab/start-run.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
+import type { Comparison } from '#simulation/lab/comparison/compare.ts';
+import { startCompared } from '#simulation/lab/comparison/comparison-link.ts';
+import type { LabSettings } from '#simulation/lab/settings.ts';
+import { momentOf, type Moment } from '#simulation/lab/moment.ts';
+import type { StartedRun } from '#simulation/lab/start-run.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 
 /** How far a run has come, for what is not drawn in every frame. */
 export interface RunProgress extends StartedRun {

@@ -1,14 +1,14 @@
 /** The stretch of a run that is drawn when it stands still, and which event of the picture is which instant of the run. */
 import type { Run, RunEvent } from '#content/figures/figure.ts';
-import { runOfTrace } from '#figures/runs/run-of-trace.ts';
-import { kindOf, messageLabelOf } from '#lab/guides/guide.ts';
-import type { Kept } from '#lab/lab-run.ts';
-import type { LabSetUp } from '#lab/lab-set-up.ts';
-import type { Moment } from '#lab/moment.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { Happening } from '#simulator/schedule.ts';
-import { nodeName } from '#simulator/node-name.ts';
-import type { RunConfig, World } from '#simulator/world.ts';
+import { runOfTrace } from '#view/figures/runs/run-of-trace.ts';
+import { kindOf, messageLabelOf } from '#simulation/lab/guides/guide.ts';
+import type { Kept } from '#simulation/lab/lab-run.ts';
+import type { LabSetUp } from '#simulation/lab/lab-set-up.ts';
+import type { Moment } from '#simulation/lab/moment.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { Happening } from '#simulation/simulator/schedule.ts';
+import { nodeName } from '#simulation/simulator/node-name.ts';
+import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
 type AnyHappening = Happening<AnyProtocol>;
 

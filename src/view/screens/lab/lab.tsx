@@ -1,16 +1,16 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import { useAddress } from '#features/page/use-address.ts';
-import { catalog } from '#protocols/catalog.ts';
-import { useServices } from '#services/services.ts';
-import { useMedia } from '#ui/layout/use-media.ts';
+import { useAddress } from '#view/features/page/use-address.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { useServices } from '#device/services/services.ts';
+import { useMedia } from '#view/ui/layout/use-media.ts';
 import { Workspace } from './workspace.tsx';
 import { settingsOnArrival, useKeptRun } from './kept-run.ts';
 import { createLabModel, type LabModel } from './lab-model.ts';
 import { ProtocolDialog } from './protocol-dialog.tsx';
 import { settingsIn } from './settings-link.ts';
-import { guideOf } from '#lab/guides/guides.ts';
-import { linkText } from '#lab/settings-text.ts';
+import { guideOf } from '#simulation/lab/guides/guides.ts';
+import { linkText } from '#simulation/lab/settings-text.ts';
 
 interface LabProps {
   /** Tells the page which protocol is on the board, by its name. */

@@ -1,6 +1,6 @@
 import type { Ref } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { announce } from '#ui/layout/live-region.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
 

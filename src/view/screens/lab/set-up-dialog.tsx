@@ -1,17 +1,17 @@
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { ReferenceLinks } from '#features/reading/reference-links.tsx';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { ReferenceLinks } from '#view/features/reading/reference-links.tsx';
 import { ClusterOptions } from './cluster-options.tsx';
 import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
-import { labSetUp } from '#lab/lab-set-up.ts';
+import { labSetUp } from '#simulation/lab/lab-set-up.ts';
 import { LabNumber } from './lab-number.tsx';
 import styles from './lab-fields.module.css';
 import { LabSelect } from './lab-select.tsx';
-import { defaultSettings, healthyNetwork, limits, type LabSettings } from '#lab/settings.ts';
+import { defaultSettings, healthyNetwork, limits, type LabSettings } from '#simulation/lab/settings.ts';
 import { SavedSetUps } from './saved-set-ups.tsx';
 import { SurroundingsPart } from './surroundings-part.tsx';
 

@@ -1,6 +1,6 @@
-import type { LabSettings } from '#lab/settings.ts';
-import { settingsOf } from '#lab/settings-text.ts';
-import { href } from '#services/device/navigation-service.ts';
+import type { LabSettings } from '#simulation/lab/settings.ts';
+import { settingsOf } from '#simulation/lab/settings-text.ts';
+import { href } from '#device/services/device/navigation-service.ts';
 
 export const labHref = (text: string): string => href(`/lab/#${text}`);
 

@@ -1,15 +1,15 @@
 import { useState } from 'preact/hooks';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { IconButton } from '#ui/controls/icon-button.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { LabNumber, LabSpan } from './lab-number.tsx';
 import { LabSelect } from './lab-select.tsx';
 import form from './lab-fields.module.css';
 import styles from './lab-screen.module.css';
 import type { LabModel } from './lab-model.ts';
-import { FEW_ROUNDS, type LabSetUp } from '#lab/lab-set-up.ts';
-import { labFaultKinds, limits, MOST_LAB_FAULTS, type LabFault, type LabFaultKind } from '#lab/settings.ts';
-import { faultText, faultWords, timeLabel } from '#lab/words.ts';
+import { FEW_ROUNDS, type LabSetUp } from '#simulation/lab/lab-set-up.ts';
+import { labFaultKinds, limits, MOST_LAB_FAULTS, type LabFault, type LabFaultKind } from '#simulation/lab/settings.ts';
+import { faultText, faultWords, timeLabel } from '#simulation/lab/words.ts';
 
 interface SurroundingsPartProps {
   readonly model: LabModel;

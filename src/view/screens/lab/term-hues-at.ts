@@ -1,6 +1,6 @@
 import { huesOfTerms } from '#content/figures/term-hues.ts';
-import { standingOf, summaryOf } from '#lab/guides/guide.ts';
-import type { Moment } from '#lab/moment.ts';
+import { standingOf, summaryOf } from '#simulation/lab/guides/guide.ts';
+import type { Moment } from '#simulation/lab/moment.ts';
 
 /** The colour of every term that a node is in or has in its log, so that the ring and the logs agree. */
 export function termHuesAt({ setUp, world }: Moment): Record<string, string> {

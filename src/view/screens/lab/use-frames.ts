@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { Moment } from '#lab/moment.ts';
+import type { Moment } from '#simulation/lab/moment.ts';
 import type { LabModel } from './lab-model.ts';
 
 /** The simulation’s share of a frame. The rest is for drawing and for the finger. */

@@ -1,14 +1,14 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
 import styles from './lab-screen.module.css';
-import type { StartedRun } from '#lab/start-run.ts';
-import type { HistoryViolation } from '#lab/verdict.ts';
-import { operationLabel, sentenceOf } from '#lab/words.ts';
-import { moveFocus } from '#ui/layout/focus.ts';
+import type { StartedRun } from '#simulation/lab/start-run.ts';
+import type { HistoryViolation } from '#simulation/lab/verdict.ts';
+import { operationLabel, sentenceOf } from '#simulation/lab/words.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 
 /** How many worlds the search for a broken rule may look at, and how long the search for another run keeps the page busy. */
 const MOST_WORLDS = 50_000;

@@ -1,16 +1,16 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import { Prose } from '#figures/prose.tsx';
-import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
-import { TryList } from '#ui/answers/try-list.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
+import { TryList } from '#view/ui/answers/try-list.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
 import type { Asked } from './lab-state.ts';
 import { isAtAnswer } from './narration.tsx';
 import styles from './lab-screen.module.css';
-import { useFocus } from '#ui/layout/focus.ts';
+import { useFocus } from '#view/ui/layout/focus.ts';
 
 interface WhatIfDialogProps {
   readonly model: LabModel;

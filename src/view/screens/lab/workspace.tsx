@@ -1,10 +1,10 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import type { LabMove } from '#lab/lab-moves.ts';
-import { moveFocus } from '#ui/layout/focus.ts';
-import { announce } from '#ui/layout/live-region.tsx';
-import { useMedia } from '#ui/layout/use-media.ts';
-import { classNames } from '#ui/styles/class-names.ts';
+import type { LabMove } from '#simulation/lab/lab-moves.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { useMedia } from '#view/ui/layout/use-media.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import { AgainDialog } from './comparison/again-dialog.tsx';
 import { Controls, runOrPause } from './controls.tsx';
 import { FaultsPart } from './faults-part.tsx';

@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
-import { dayOf } from '#planner/day.ts';
-import { moduleState, type ModuleState } from '#progress/course/module-state.ts';
-import type { Services } from '#services/services.ts';
-import { loadExtraOffers, type ExtraOffers } from '#features/modules/extra-offers.ts';
-import { sectionMarks, type SectionMarks } from '#features/modules/section-marks.ts';
-import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
-import { readStudyRows } from '#services/study/read-collection.ts';
+import { dayOf } from '#study/planner/day.ts';
+import { moduleState, type ModuleState } from '#study/progress/course/module-state.ts';
+import type { Services } from '#device/services/services.ts';
+import { loadExtraOffers, type ExtraOffers } from '#view/features/modules/extra-offers.ts';
+import { sectionMarks, type SectionMarks } from '#view/features/modules/section-marks.ts';
+import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
+import { readStudyRows } from '#device/services/study/read-collection.ts';
 
 interface LearnState {
   readonly isLoaded: boolean;

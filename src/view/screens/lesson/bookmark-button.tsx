@@ -1,6 +1,6 @@
 import type { Lesson } from '#content/lessons/lesson.ts';
-import { IconButton } from '#ui/controls/icon-button.tsx';
-import { Deferred } from '#ui/layout/deferred.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { notesOn, type Bookmarks } from './bookmarks.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import { isInArticle } from './lesson-state.ts';

@@ -1,18 +1,18 @@
-import type { Note } from '#features/notes/note.ts';
+import type { Note } from '#view/features/notes/note.ts';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { plainText } from '#content/text/markup.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Block } from '#content/lessons/section.ts';
-import { useNotes } from '#features/notes/use-notes.ts';
-import { textsOfBlock } from '#features/reading/load-paragraph.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { useHeldPlace } from '#ui/layout/use-held-place.ts';
-import { Icon } from '#ui/styles/icon.tsx';
+import { useNotes } from '#view/features/notes/use-notes.ts';
+import { textsOfBlock } from '#view/features/reading/load-paragraph.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { useHeldPlace } from '#view/ui/layout/use-held-place.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import type { Place } from './lesson-state.ts';
 import styles from './lesson-screen.module.css';
 
-export const loadBookmarkNote = async () => (await import('#features/notes/bookmark-note.tsx')).BookmarkNote;
+export const loadBookmarkNote = async () => (await import('#view/features/notes/bookmark-note.tsx')).BookmarkNote;
 
 export type Bookmarks = ReturnType<typeof useBookmarks>;
 

@@ -1,10 +1,10 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
-import type { CardTask } from '#features/cards/card-dialog.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import type { CardTask } from '#view/features/cards/card-dialog.tsx';
 import styles from './lesson-screen.module.css';
-import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
+import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
 
 /** A tap ends the selection before it presses the button on some phones, so the button stays this much longer. */
 const LINGER_MS = 400;

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import { QuestionBanner } from '#features/questions/question-banner.tsx';
-import { QuestionsTable } from '#features/questions/questions-table.tsx';
-import { KeyCard } from '#features/reading/key-card.tsx';
+import { QuestionBanner } from '#view/features/questions/question-banner.tsx';
+import { QuestionsTable } from '#view/features/questions/questions-table.tsx';
+import { KeyCard } from '#view/features/reading/key-card.tsx';
 import { conceptsEnding, type LessonData } from './lesson-places.ts';
 
 /** The questions to ask that a section hands over, or all of them at the close of the course. */

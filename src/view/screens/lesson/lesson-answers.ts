@@ -4,8 +4,8 @@ import { majorOf } from '#content/revision.ts';
 import { isArticle, type Lesson } from '#content/lessons/lesson.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { storedName } from '#content/lessons/stored-name.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import type { PendingEvent } from '#services/journal/pending-event.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import { moveTo, passStep, savePlace, stepsToRepeat } from './lesson-moves.ts';
 import {
   recordOf,

@@ -1,7 +1,7 @@
 /** The transitions that end a section, either through its recall prompts or by skipping it. */
-import type { EventBody } from '#progress/log/event.ts';
-import type { PendingEvent } from '#services/journal/pending-event.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { PendingEvent } from '#device/services/journal/pending-event.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { moveTo, placeAfterCards } from './lesson-moves.ts';
 import { idsOf, without, type LessonChange, type LessonState } from './lesson-state.ts';
 

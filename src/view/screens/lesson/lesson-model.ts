@@ -1,22 +1,22 @@
 /** Runs the transitions of a lesson, and reads and writes the log and the record of the visit for them. */
 import { computed } from '@preact/signals';
-import { itemsOnMainSteps } from '#assessment/main-items.ts';
-import { sectionOfItem } from '#assessment/mixed-draw.ts';
+import { itemsOnMainSteps } from '#study/assessment/main-items.ts';
+import { sectionOfItem } from '#study/assessment/mixed-draw.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { OwnWords } from '#content/lessons/own-words.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Step } from '#content/lessons/step.ts';
-import type { ProgressEvent } from '#progress/log/event.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { visitRecord } from '#services/device/visits.ts';
-import type { PendingEvent } from '#services/journal/pending-event.ts';
-import type { Services } from '#services/services.ts';
-import { gradesUndone } from '#features/cards/grades-undone.ts';
-import { firstHalvesEnded } from '#features/modules/first-halves.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
-import { stateOf } from '#features/page/screen-model.ts';
-import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
-import { readStanding } from '#services/study/read-standing.ts';
+import type { ProgressEvent } from '#study/progress/log/event.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { visitRecord } from '#device/services/device/visits.ts';
+import type { PendingEvent } from '#device/services/journal/pending-event.ts';
+import type { Services } from '#device/services/services.ts';
+import { gradesUndone } from '#view/features/cards/grades-undone.ts';
+import { firstHalvesEnded } from '#view/features/modules/first-halves.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
+import { stateOf } from '#view/features/page/screen-model.ts';
+import { studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
 import { answerInOwnWords, answerStep, askAgain, beginRound, keepDraft, showAnswer } from './lesson-answers.ts';
 import {
   answerRecall,

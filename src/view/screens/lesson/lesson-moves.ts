@@ -2,8 +2,8 @@
 import { isArticle } from '#content/lessons/lesson.ts';
 import { isJudged } from '#content/lessons/step-answers.ts';
 import { storedName } from '#content/lessons/stored-name.ts';
-import { seenName } from '#progress/course/played-steps.ts';
-import type { PendingEvent } from '#services/journal/pending-event.ts';
+import { seenName } from '#study/progress/course/played-steps.ts';
+import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import {
   hasEnded,
   idsOf,

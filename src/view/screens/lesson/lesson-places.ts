@@ -3,12 +3,12 @@ import type { CheckBank, ModuleContent, RecordPages } from '#content/compiled.ts
 import { isArticle, stepWithBlock, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
 import { isJudged, stepNamed } from '#content/lessons/step-answers.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
-import type { Screen } from '#features/page/screen.ts';
-import { EXTRA_ID } from '#progress/course/played-steps.ts';
-import type { SectionRow } from '#progress/projections/rows.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { sourceAnchor } from '#ui/text/source-anchor.ts';
+import type { Screen } from '#view/features/page/screen.ts';
+import { EXTRA_ID } from '#study/progress/course/played-steps.ts';
+import type { SectionRow } from '#study/progress/projections/rows.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { sourceAnchor } from '#view/ui/text/source-anchor.ts';
 import type { LessonState, Place, StepRecords } from './lesson-state.ts';
 
 /** The id of the question about the learner's own system, at the end. */

@@ -1,12 +1,12 @@
 /** The state of one visit to a section. Its transitions are pure, so the model does all reading and writing. */
 import type { Item } from '#content/questions/item.ts';
 import { isArticle, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import type { PendingEvent } from '#services/journal/pending-event.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { QuestionWork } from '#features/item/open-item.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import type { PendingEvent } from '#device/services/journal/pending-event.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { QuestionWork } from '#view/features/item/open-item.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 
 interface Recalled {
   readonly card: string;

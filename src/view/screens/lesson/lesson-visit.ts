@@ -1,7 +1,7 @@
 /** What the device keeps of a visit to a section, and when that is restored. The log stays the truth about what was submitted. */
 import { isArticle, stepWithBlock } from '#content/lessons/lesson.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
-import { EXTRA_ID } from '#progress/course/played-steps.ts';
+import { EXTRA_ID } from '#study/progress/course/played-steps.ts';
 import { ONE_PAGE_ID, placeNamed } from './lesson-places.ts';
 import { isExtra, recordOf, type LessonState, type StepRecord, type StepRecords } from './lesson-state.ts';
 

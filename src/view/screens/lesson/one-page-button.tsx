@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import { useServices } from '#services/services.ts';
-import { IconButton } from '#ui/controls/icon-button.tsx';
+import { useServices } from '#device/services/services.ts';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import { ONE_PAGE_ID } from './lesson-places.ts';
 import styles from './lesson-screen.module.css';

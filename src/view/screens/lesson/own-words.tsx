@@ -1,16 +1,16 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { OwnWords } from '#content/lessons/own-words.ts';
 import { storedName } from '#content/lessons/stored-name.ts';
-import { Prose } from '#figures/prose.tsx';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { LengthNotice } from '#features/writing/length-notice.tsx';
-import { TextChoice } from '#features/writing/text-choice.tsx';
-import { useWriting } from '#features/writing/use-writing.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { toggled } from '#ui/answers/checkbox-list.tsx';
-import { Choices } from '#ui/answers/option-list.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { LengthNotice } from '#view/features/writing/length-notice.tsx';
+import { TextChoice } from '#view/features/writing/text-choice.tsx';
+import { useWriting } from '#view/features/writing/use-writing.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { toggled } from '#view/ui/answers/checkbox-list.tsx';
+import { Choices } from '#view/ui/answers/option-list.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import type { OwnWordsWork } from './lesson-state.ts';
 

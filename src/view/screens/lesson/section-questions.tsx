@@ -1,15 +1,15 @@
 import { useMemo, useState } from 'preact/hooks';
-import { oneOfEachTwin } from '#assessment/twins.ts';
+import { oneOfEachTwin } from '#study/assessment/twins.ts';
 import { randomFrom } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import { drillAfterMiss } from '#assessment/drill-head.ts';
-import type { QuestionWork } from '#features/item/open-item.ts';
-import { ReturningQuestion } from '#features/item/returning-question.tsx';
-import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
-import { loadDrills } from '#services/content/load-drills.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { drillAfterMiss } from '#study/assessment/drill-head.ts';
+import type { QuestionWork } from '#view/features/item/open-item.ts';
+import { ReturningQuestion } from '#view/features/item/returning-question.tsx';
+import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
+import { loadDrills } from '#device/services/content/load-drills.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import type { QuestionsWork } from './lesson-state.ts';
 

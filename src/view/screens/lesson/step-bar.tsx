@@ -1,5 +1,5 @@
 import { useId } from 'preact/hooks';
-import { Beads, type Bead } from '#ui/drawing/beads.tsx';
+import { Beads, type Bead } from '#view/ui/drawing/beads.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import { missedSteps } from './lesson-moves.ts';
 import styles from './lesson-screen.module.css';

@@ -1,4 +1,4 @@
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import type { LessonModel } from './lesson-model.ts';
 import { hasOpenQuestion, isInArticle } from './lesson-state.ts';
 import type { Exits } from './step/step-frame.tsx';

@@ -1,8 +1,8 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { useServices } from '#services/services.ts';
-import { afterLayout } from '#ui/layout/after-layout.ts';
-import { moveFocus } from '#ui/layout/focus.ts';
+import { useServices } from '#device/services/services.ts';
+import { afterLayout } from '#view/ui/layout/after-layout.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 import type { LessonModel } from './lesson-model.ts';
 import { isInArticle } from './lesson-state.ts';
 

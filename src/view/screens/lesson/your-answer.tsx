@@ -1,7 +1,7 @@
-import { href } from '#services/device/navigation-service.ts';
-import { useWriting } from '#features/writing/use-writing.ts';
-import type { NotePlace } from '#features/notes/note.ts';
-import { NoteField, typeNote } from '#features/notes/note-field.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useWriting } from '#view/features/writing/use-writing.ts';
+import type { NotePlace } from '#view/features/notes/note.ts';
+import { NoteField, typeNote } from '#view/features/notes/note-field.tsx';
 
 /** The learner's answer to the question at the end of a section, which is kept as a note. */
 export function YourAnswer({ place, describedBy }: { readonly place: NotePlace; readonly describedBy: string }) {

@@ -1,12 +1,12 @@
 import type { ModuleContent } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { Module } from '#content/track.ts';
-import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/device/navigation-service.ts';
-import { SourceList } from '#ui/text/source-list.tsx';
-import { FoldRow, Rows } from '#features/page/fold-row.tsx';
-import { FurtherReading } from '#features/reading/further-reading.tsx';
-import { CaseText } from '#features/reading/case-text.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { SourceList } from '#view/ui/text/source-list.tsx';
+import { FoldRow, Rows } from '#view/features/page/fold-row.tsx';
+import { FurtherReading } from '#view/features/reading/further-reading.tsx';
+import { CaseText } from '#view/features/reading/case-text.tsx';
 import styles from './module-screen.module.css';
 
 interface AboutModuleProps {

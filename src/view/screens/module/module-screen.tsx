@@ -2,27 +2,27 @@ import { counted } from '#base/counted.ts';
 import type { Drawings, ModuleContent, ModuleSummary } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { Module } from '#content/track.ts';
-import { moduleState, type ModuleState } from '#progress/course/module-state.ts';
-import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { LinkRow } from '#ui/controls/link-row.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
-import { ModuleCover } from '#features/modules/module-cover.tsx';
-import { CoreSections, DeeperSections } from '#features/modules/section-list.tsx';
-import type { SectionMarks } from '#features/modules/section-marks.ts';
-import { FoldRow, Rows } from '#features/page/fold-row.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import { useWatched } from '#features/page/screen-model.ts';
-import type { Screen } from '#features/page/screen.ts';
-import { OnPaper } from '#features/print/on-paper.tsx';
-import { citedOrder } from '#features/reading/cited-order.ts';
-import { References } from '#features/reading/references.tsx';
-import { WORD_GAP } from '#ui/text/word-gap.ts';
-import { pathOfStep } from '#progress/course/next-step.ts';
-import { noStanding } from '#progress/course/standing.ts';
+import { moduleState, type ModuleState } from '#study/progress/course/module-state.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { Foot } from '#view/ui/layout/foot.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { ModuleCover } from '#view/features/modules/module-cover.tsx';
+import { CoreSections, DeeperSections } from '#view/features/modules/section-list.tsx';
+import type { SectionMarks } from '#view/features/modules/section-marks.ts';
+import { FoldRow, Rows } from '#view/features/page/fold-row.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import { useWatched } from '#view/features/page/screen-model.ts';
+import type { Screen } from '#view/features/page/screen.ts';
+import { OnPaper } from '#view/features/print/on-paper.tsx';
+import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { References } from '#view/features/reading/references.tsx';
+import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { pathOfStep } from '#study/progress/course/next-step.ts';
+import { noStanding } from '#study/progress/course/standing.ts';
 import { AboutModule } from './about-module.tsx';
 import { createModuleModel } from './module-model.ts';
 import styles from './module-screen.module.css';
@@ -58,7 +58,7 @@ export const moduleScreen: Screen<ModuleData> = {
   View: ModuleView,
 };
 
-const loadPrintedSections = async () => (await import('#features/print/printed-reading.tsx')).PrintedSections;
+const loadPrintedSections = async () => (await import('#view/features/print/printed-reading.tsx')).PrintedSections;
 
 /** Every text of the page, from top to bottom. */
 function textsOf({ status, summary, objectives, ...around }: Module) {

@@ -1,18 +1,18 @@
 import type { ModuleContent } from '#content/compiled.ts';
 import { textsOfSummary } from '#content/lessons/summary.ts';
 import type { Source } from '#content/reference/source.ts';
-import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { LinkRow } from '#ui/controls/link-row.tsx';
-import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { StudyFrame } from '#ui/layout/study-frame.tsx';
-import { SourceList } from '#ui/text/source-list.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import type { Screen } from '#features/page/screen.ts';
-import { citedOrder } from '#features/reading/cited-order.ts';
-import { References } from '#features/reading/references.tsx';
-import { WholeIdea } from '#features/reading/whole-idea.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
+import { SourceList } from '#view/ui/text/source-list.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import type { Screen } from '#view/features/page/screen.ts';
+import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { References } from '#view/features/reading/references.tsx';
+import { WholeIdea } from '#view/features/reading/whole-idea.tsx';
 import styles from './revision-screen.module.css';
 
 interface RevisionData {

@@ -1,7 +1,7 @@
 import type { OutagePage, PlayedMoment } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import { Diagram } from './diagram.tsx';
 import { evidenceOf, lookOf, momentOf, nameOfPart, openEvidence, openOption } from './outage-play.ts';
 import styles from './dashboard.module.css';

@@ -1,10 +1,10 @@
 import type { Drawing, Point } from '#content/figures/drawing.ts';
 import { DIAGRAM_SIZE, wireName } from '#content/outages/outage-diagram.ts';
 import type { DiagramLook, OutageDiagram } from '#content/outages/outage.ts';
-import { canvas } from '#ui/drawing/canvas.ts';
-import { nodeBox } from '#ui/drawing/geometry.ts';
-import { Note } from '#ui/drawing/parts.tsx';
-import { DrawingParts } from '#ui/drawing/drawing-view.tsx';
+import { canvas } from '#view/ui/drawing/canvas.ts';
+import { nodeBox } from '#view/ui/drawing/geometry.ts';
+import { Note } from '#view/ui/drawing/parts.tsx';
+import { DrawingParts } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './diagram.module.css';
 
 interface DiagramProps {

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import { Button } from '#ui/controls/button.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 
 /** Continues an outage, also with Space, as in a lesson. */
 export function NextButton({

@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
 import type { CompiledCard } from '#content/compiled.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { useServices } from '#services/services.ts';
-import { useFocus } from '#ui/layout/focus.ts';
-import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { CardFace } from '#features/cards/card-face.tsx';
-import { CardSurface } from '#features/cards/card-surface.tsx';
-import { isDoubleTap } from '#features/cards/double-tap.ts';
-import { RecallButtons } from '#features/cards/recall-buttons.tsx';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { useServices } from '#device/services/services.ts';
+import { useFocus } from '#view/ui/layout/focus.ts';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { CardFace } from '#view/features/cards/card-face.tsx';
+import { CardSurface } from '#view/features/cards/card-surface.tsx';
+import { isDoubleTap } from '#view/features/cards/double-tap.ts';
+import { RecallButtons } from '#view/features/cards/recall-buttons.tsx';
 import { NextButton } from './next-button.tsx';
 import styles from './outage-screen.module.css';
 

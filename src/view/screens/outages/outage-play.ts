@@ -1,8 +1,8 @@
 /** How far a reader has come in an outage, and what the page shows for that. Nothing here knows the browser. */
 import type { OutagePage, PlayedMoment, PlayedOption } from '#content/compiled.ts';
 import type { DiagramLook, Evidence } from '#content/outages/outage.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 
 export type OutagePart = PlayedMoment | { readonly stage: 'lesson' | 'card' | 'end' };
 

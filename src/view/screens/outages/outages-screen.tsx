@@ -1,15 +1,15 @@
 import { capitalized } from '#base/capitalized.ts';
 import type { Drawings, OutageSummary, ModuleSummary } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
-import { outagesOf } from '#progress/course/outages.ts';
-import type { PromptRow } from '#progress/projections/rows.ts';
-import { href } from '#services/device/navigation-service.ts';
-import type { Services } from '#services/services.ts';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { Tile } from '#ui/drawing/tile.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
-import type { Screen } from '#features/page/screen.ts';
+import { outagesOf } from '#study/progress/course/outages.ts';
+import type { PromptRow } from '#study/progress/projections/rows.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { Tile } from '#view/ui/drawing/tile.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import { keepLoading, stateOf, useWatched } from '#view/features/page/screen-model.ts';
+import type { Screen } from '#view/features/page/screen.ts';
 import styles from './outages-screen.module.css';
 
 interface OutagesData {

@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { OutagePage } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
-import { outageAnswered, outageFinished } from '#progress/course/outages.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import { useServices } from '#services/services.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { outageAnswered, outageFinished } from '#study/progress/course/outages.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { useServices } from '#device/services/services.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { chosen, lookedAt, type Play } from './outage-play.ts';
 import { usePlay } from './use-play.ts';
 

@@ -1,10 +1,10 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { OutagePage } from '#content/compiled.ts';
-import { outagePrompt } from '#progress/course/outages.ts';
-import type { EntryKey } from '#services/device/navigation-service.ts';
-import { visitRecord } from '#services/device/visits.ts';
-import { useServices } from '#services/services.ts';
-import { sourceAnchor } from '#ui/text/source-anchor.ts';
+import { outagePrompt } from '#study/progress/course/outages.ts';
+import type { EntryKey } from '#device/services/device/navigation-service.ts';
+import { visitRecord } from '#device/services/device/visits.ts';
+import { useServices } from '#device/services/services.ts';
+import { sourceAnchor } from '#view/ui/text/source-anchor.ts';
 import { isOver, notBegun, stepsOf, type Play } from './outage-play.ts';
 
 /** The fragment with which a card links to its paragraph. */

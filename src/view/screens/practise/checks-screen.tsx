@@ -1,18 +1,18 @@
 import type { FamilySummary, ModuleSummary } from '#content/compiled.ts';
-import { moduleState } from '#progress/course/module-state.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { href } from '#services/device/navigation-service.ts';
-import type { Services } from '#services/services.ts';
-import { LinkRow } from '#ui/controls/link-row.tsx';
-import { Ring } from '#ui/drawing/ring.tsx';
-import { Tile } from '#ui/drawing/tile.tsx';
-import { CheckRing, checkWords } from '#features/modules/check-ring.tsx';
-import { FoldRow, Rows } from '#features/page/fold-row.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
-import type { Screen } from '#features/page/screen.ts';
-import { readStanding } from '#services/study/read-standing.ts';
-import { noStanding, type Standing } from '#progress/course/standing.ts';
+import { moduleState } from '#study/progress/course/module-state.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { Ring } from '#view/ui/drawing/ring.tsx';
+import { Tile } from '#view/ui/drawing/tile.tsx';
+import { CheckRing, checkWords } from '#view/features/modules/check-ring.tsx';
+import { FoldRow, Rows } from '#view/features/page/fold-row.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import { keepLoading, stateOf, useWatched } from '#view/features/page/screen-model.ts';
+import type { Screen } from '#view/features/page/screen.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
+import { noStanding, type Standing } from '#study/progress/course/standing.ts';
 import styles from './checks-screen.module.css';
 
 interface ChecksData {

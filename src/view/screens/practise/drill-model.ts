@@ -1,14 +1,14 @@
 import type { CheckBank, FamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { nextLevel, type DrillAnswer } from '#drills/next-level.ts';
-import { drillHead, levels, parseDrillId, type Level, type DrillOf } from '#assessment/drill-head.ts';
-import { loadDrills } from '#services/content/load-drills.ts';
-import { digestOf, visitRecord } from '#services/device/visits.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import type { QuestionWork } from '#features/item/open-item.ts';
-import { stateOf } from '#features/page/screen-model.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { nextLevel, type DrillAnswer } from '#study/drills/next-level.ts';
+import { drillHead, levels, parseDrillId, type Level, type DrillOf } from '#study/assessment/drill-head.ts';
+import { loadDrills } from '#device/services/content/load-drills.ts';
+import { digestOf, visitRecord } from '#device/services/device/visits.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import type { QuestionWork } from '#view/features/item/open-item.ts';
+import { stateOf } from '#view/features/page/screen-model.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 
 /** Drills never run out, so the screen pauses after this many and offers to stop. */
 export const DRILLS_PER_SET = 5;

@@ -1,21 +1,21 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { CheckBank, FamilySummary } from '#content/compiled.ts';
-import { levels } from '#assessment/drill-head.ts';
-import type { DrillAnswer } from '#drills/next-level.ts';
-import { StudyFrame } from '#ui/layout/study-frame.tsx';
-import { DrillsUnavailable } from '#features/item/drills-unavailable.tsx';
-import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
-import { useCollection } from '#features/memory/use-collection.ts';
-import { whenAskedAgain } from '#planner/returns.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { QuestionBeads, RoundHead } from '#features/item/question-round.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import type { Screen } from '#features/page/screen.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { levels } from '#study/assessment/drill-head.ts';
+import type { DrillAnswer } from '#study/drills/next-level.ts';
+import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
+import { DrillsUnavailable } from '#view/features/item/drills-unavailable.tsx';
+import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
+import { useCollection } from '#view/features/memory/use-collection.ts';
+import { whenAskedAgain } from '#study/planner/returns.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { QuestionBeads, RoundHead } from '#view/features/item/question-round.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import type { Screen } from '#view/features/page/screen.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createDrillModel, DRILLS_PER_SET, type DrillModel } from './drill-model.ts';
 
 interface DrillData {

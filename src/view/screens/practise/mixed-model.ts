@@ -1,20 +1,20 @@
-import { headOf } from '#assessment/check-attempt.ts';
-import { drawMixed, sectionOfItem } from '#assessment/mixed-draw.ts';
+import { headOf } from '#study/assessment/check-attempt.ts';
+import { drawMixed, sectionOfItem } from '#study/assessment/mixed-draw.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { isTaught } from '#progress/course/played-steps.ts';
-import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from '#assessment/drill-head.ts';
-import { loadDrills } from '#services/content/load-drills.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { digestOf, visitRecord } from '#services/device/visits.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import type { QuestionWork } from '#features/item/open-item.ts';
-import { stateOf } from '#features/page/screen-model.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { isTaught } from '#study/progress/course/played-steps.ts';
+import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from '#study/assessment/drill-head.ts';
+import { loadDrills } from '#device/services/content/load-drills.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { digestOf, visitRecord } from '#device/services/device/visits.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import type { QuestionWork } from '#view/features/item/open-item.ts';
+import { stateOf } from '#view/features/page/screen-model.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { wholeQuestion } from '#content/questions/question-words.ts';
-import { withoutTwinsOf } from '#assessment/twins.ts';
-import { readStanding } from '#services/study/read-standing.ts';
+import { withoutTwinsOf } from '#study/assessment/twins.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
 
 export interface MixedQuestion {
   readonly item: Item;

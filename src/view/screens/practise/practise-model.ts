@@ -1,12 +1,12 @@
-import type { Collection } from '#planner/collection.ts';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
-import { isPresent } from '#progress/writing/writing.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { Services } from '#services/services.ts';
-import { keepLoading, latestLoad, stateOf } from '#features/page/screen-model.ts';
-import { readCollection } from '#services/study/read-collection.ts';
-import { readStanding } from '#services/study/read-standing.ts';
-import { noStanding, type Standing } from '#progress/course/standing.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
+import { isPresent } from '#study/progress/writing/writing.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { Services } from '#device/services/services.ts';
+import { keepLoading, latestLoad, stateOf } from '#view/features/page/screen-model.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
+import { noStanding, type Standing } from '#study/progress/course/standing.ts';
 
 /** The page works without the log, and then looks as it does on the first day. */
 export interface PractiseState {

@@ -1,9 +1,9 @@
 /** The pictures of the tiles on Practise. They belong to the app, so they hold no words of a course. */
 import type { ComponentChildren } from 'preact';
-import { canvas } from '#ui/drawing/canvas.ts';
-import { pointsAround } from '#ui/drawing/geometry.ts';
-import { Node } from '#ui/drawing/parts.tsx';
-import type { Hue } from '#ui/styles/hue.ts';
+import { canvas } from '#view/ui/drawing/canvas.ts';
+import { pointsAround } from '#view/ui/drawing/geometry.ts';
+import { Node } from '#view/ui/drawing/parts.tsx';
+import type { Hue } from '#view/ui/styles/hue.ts';
 import css from './practise-screen.module.css';
 
 const Canvas = ({ children }: { readonly children: ComponentChildren }) => (

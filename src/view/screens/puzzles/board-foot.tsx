@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import page from '#features/page/board-page.module.css';
+import page from '#view/features/page/board-page.module.css';
 import css from './playing.module.css';
 import styles from './puzzle-screen.module.css';
 

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { Reason } from '#content/puzzles/puzzle.ts';
-import { Prose } from '#figures/prose.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { OptionList } from '#ui/answers/option-list.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
 
 interface ClaimDialogProps {
   readonly reasons: readonly Reason[];

@@ -1,8 +1,8 @@
 import type { ProvenRound } from '#content/compiled.ts';
-import type { FinalBoard } from '#figures/play/final-board.ts';
-import type { BoardMarking } from '#figures/play/marks.ts';
-import { tagsOf, tagWords } from '#figures/board/tags.ts';
-import { isClaimRight, reasonFor } from '#puzzles/judge.ts';
+import type { FinalBoard } from '#view/figures/play/final-board.ts';
+import type { BoardMarking } from '#view/figures/play/marks.ts';
+import { tagsOf, tagWords } from '#view/figures/board/tags.ts';
+import { isClaimRight, reasonFor } from '#simulation/puzzles/judge.ts';
 
 /**
  * What the final board of a round points at. After a right claim with facts, these are those that it accepts, so that

@@ -1,10 +1,10 @@
 /** Explains the moves of a solved round: those of the player as far as possible, and otherwise those of a shortest path. */
 import type { ProvenRound } from '#content/compiled.ts';
-import type { MovePath } from '#puzzles/play.ts';
-import type { Game } from '#puzzles/game.ts';
-import { liveText, testOf } from '#puzzles/condition.ts';
-import { replayAll } from '#simulator/replay.ts';
-import { solutionPathOf } from '#puzzles/attempt.ts';
+import type { MovePath } from '#simulation/puzzles/play.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { liveText, testOf } from '#simulation/puzzles/condition.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
+import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
 
 export interface ExplainedStep {
   /** The move as a sentence without its full stop. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
-import row from '#ui/answers/option-row.module.css';
-import { Icon } from '#ui/styles/icon.tsx';
+import row from '#view/ui/answers/option-row.module.css';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import css from './feedback.module.css';
 
 interface FeedbackProps {

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './round-details.module.css';
 
 interface FoldProps {

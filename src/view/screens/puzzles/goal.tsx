@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ProvenRound } from '#content/compiled.ts';
-import { Prose } from '#figures/prose.tsx';
-import type { GoalPart } from '#puzzles/judge.ts';
-import { moveFocus } from '#ui/layout/focus.ts';
-import { Icon } from '#ui/styles/icon.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import type { GoalPart } from '#simulation/puzzles/judge.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './puzzle-screen.module.css';
 
 interface GoalProps {

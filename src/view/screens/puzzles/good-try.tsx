@@ -1,7 +1,7 @@
-import { nearMissOf } from '#puzzles/start.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
-import { useFocus } from '#ui/layout/focus.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { useFocus } from '#view/ui/layout/focus.ts';
 import { BoardFoot } from './board-foot.tsx';
 import css from './claiming.module.css';
 import { Goal } from './goal.tsx';

@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
 import { plainText } from '#content/text/markup.ts';
-import { Prose } from '#figures/prose.tsx';
-import type { MovePath } from '#puzzles/play.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import type { MovePath } from '#simulation/puzzles/play.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import { outlookWords, WayBack, type OutlookQuestion } from './outlook.tsx';
 import type { StageProps } from './stage-props.ts';
 import styles from './puzzle-screen.module.css';

@@ -1,8 +1,8 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { StudyFoot } from '#ui/layout/study-foot.tsx';
-import { AheadButton, StopButton } from '#features/day/way-on.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { AheadButton, StopButton } from '#view/features/day/way-on.tsx';
 import type { PuzzleWay } from './way-on.ts';
 
 interface LastFootProps {

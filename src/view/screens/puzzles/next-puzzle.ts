@@ -1,7 +1,7 @@
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { listCorePuzzles } from '#progress/course/core-puzzles.ts';
-import { puzzleProgress } from '#progress/course/puzzle-progress.ts';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
+import { listCorePuzzles } from '#study/progress/course/core-puzzles.ts';
+import { puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 
 /** The puzzle to play after the one with the id `last`: the next core puzzle in the list that isn't solved. */
 export function nextPuzzle(

@@ -1,8 +1,8 @@
 /** Tells the player what the search has found out about their position. */
 import { counted } from '#base/counted.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { givenMoves } from '#puzzles/attempt.ts';
-import { hasBundles, type Tap } from '#puzzles/guide/taps.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { givenMoves } from '#simulation/puzzles/attempt.ts';
+import { hasBundles, type Tap } from '#simulation/puzzles/guide/taps.ts';
 import type { StageProps } from './stage-props.ts';
 import type { GoalOutlook } from './use-path-to-goal.ts';
 

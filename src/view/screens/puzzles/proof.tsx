@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { ProvenRound } from '#content/compiled.ts';
-import { StopButton } from '#figures/proof/proof-panel.tsx';
-import { formattedCount } from '#figures/proof/proof-words.ts';
-import { useProof } from '#figures/proof/use-proof.ts';
-import { MOST_STATES } from '#puzzles/prove.ts';
-import type { ProofOutcome } from '#services/simulation/search-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { StopButton } from '#view/figures/proof/proof-panel.tsx';
+import { formattedCount } from '#view/figures/proof/proof-words.ts';
+import { useProof } from '#view/figures/proof/use-proof.ts';
+import { MOST_STATES } from '#simulation/puzzles/prove.ts';
+import type { ProofOutcome } from '#device/services/simulation/search-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import { caveat, proofWords } from './puzzle-words.ts';
 import styles from './round-details.module.css';
 

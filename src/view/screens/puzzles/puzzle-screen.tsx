@@ -2,17 +2,17 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import type { ModuleSummary, ProvenPuzzle, PuzzlePages, PuzzleSummary } from '#content/compiled.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import type { Source } from '#content/reference/source.ts';
-import { useServices } from '#services/services.ts';
-import { StudyFrame } from '#ui/layout/study-frame.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
-import { Notice } from '#ui/layout/notice.tsx';
-import { useDay } from '#features/day/use-day.ts';
-import { citedOrder } from '#features/reading/cited-order.ts';
-import { PageHeader } from '#features/page/page-header.tsx';
-import { References } from '#features/reading/references.tsx';
-import type { Screen } from '#features/page/screen.ts';
-import { useAddress } from '#features/page/use-address.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { useServices } from '#device/services/services.ts';
+import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { useDay } from '#view/features/day/use-day.ts';
+import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import { References } from '#view/features/reading/references.tsx';
+import type { Screen } from '#view/features/page/screen.ts';
+import { useAddress } from '#view/features/page/use-address.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { focusGoal, Goal } from './goal.tsx';
 import { Playing } from './playing.tsx';
 import { PuzzleEnd } from './puzzle-end.tsx';
@@ -22,7 +22,7 @@ import { RepairRound } from './repair-round.tsx';
 import { Situation } from './situation.tsx';
 import { Story } from './story.tsx';
 import { wayAfterPuzzle } from './way-on.ts';
-import page from '#features/page/board-page.module.css';
+import page from '#view/features/page/board-page.module.css';
 
 export interface PuzzleData {
   readonly puzzle: ProvenPuzzle;

@@ -1,13 +1,13 @@
 import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
 import type { Deck, Drawings, ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
-import { findOpenGoal, puzzleProgress, type PuzzleProgress } from '#progress/course/puzzle-progress.ts';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Beads } from '#ui/drawing/beads.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { Tile } from '#ui/drawing/tile.tsx';
-import grid from '#features/page/tile-grid.module.css';
+import { findOpenGoal, puzzleProgress, type PuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Beads } from '#view/ui/drawing/beads.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { Tile } from '#view/ui/drawing/tile.tsx';
+import grid from '#view/features/page/tile-grid.module.css';
 import styles from './puzzles-screen.module.css';
 
 export interface TilesProps {

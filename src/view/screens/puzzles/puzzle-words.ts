@@ -1,6 +1,6 @@
 /** What the puzzle screen says in more than one place. */
-import { formattedCount } from '#figures/proof/proof-words.ts';
-import type { ProofOutcome } from '#services/simulation/search-service.ts';
+import { formattedCount } from '#view/figures/proof/proof-words.ts';
+import type { ProofOutcome } from '#device/services/simulation/search-service.ts';
 
 /** What our simulator never does, whatever the puzzle. */
 export const caveat =

@@ -1,11 +1,11 @@
 import { signal } from '@preact/signals';
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { puzzleProgress } from '#progress/course/puzzle-progress.ts';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import { keepLoading } from '#features/page/screen-model.ts';
-import { readStanding } from '#services/study/read-standing.ts';
+import { puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { keepLoading } from '#view/features/page/screen-model.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
 import { nextPuzzle } from './next-puzzle.ts';
 
 /** How each puzzle stands, kept in step with the log. */

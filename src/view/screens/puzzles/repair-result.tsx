@@ -1,8 +1,8 @@
 import { useId } from 'preact/hooks';
 import type { Repair, RepairChoice, RepairSwitch } from '#content/puzzles/puzzle.ts';
 import { costOf, leastCost, repairedSystem, verdictOfRepair } from '#content/puzzles/repair.ts';
-import { formattedCount } from '#figures/proof/proof-words.ts';
-import { Prose } from '#figures/prose.tsx';
+import { formattedCount } from '#view/figures/proof/proof-words.ts';
+import { Prose } from '#view/figures/prose.tsx';
 import { Fold } from './fold.tsx';
 import { Proof } from './proof.tsx';
 import styles from './repair.module.css';

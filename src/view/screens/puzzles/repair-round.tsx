@@ -1,10 +1,10 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Repair, RepairChoice, RepairSwitch } from '#content/puzzles/puzzle.ts';
 import { builtRepair, costOf, leastCost, verdictOfRepair, type RepairVerdict } from '#content/puzzles/repair.ts';
-import { Prose } from '#figures/prose.tsx';
-import { OptionList } from '#ui/answers/option-list.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
 import { LastFoot } from './last-foot.tsx';
 import type { PuzzleWay } from './way-on.ts';
 import type { PuzzleModel } from './puzzle-model.ts';

@@ -1,9 +1,9 @@
 import type { RepairKit, RepairSwitch } from '#content/puzzles/puzzle.ts';
 import { costOf } from '#content/puzzles/repair.ts';
-import { Prose } from '#figures/prose.tsx';
-import { KeyHint } from '#ui/controls/key-hint.tsx';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { KeyHint } from '#view/ui/controls/key-hint.tsx';
+import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './repair.module.css';
 
 interface RepairSwitchesProps {

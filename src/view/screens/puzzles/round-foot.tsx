@@ -1,9 +1,9 @@
 import type { Ref, VNode } from 'preact';
 import { counted } from '#base/counted.ts';
-import { givenMoves, lossIn } from '#puzzles/attempt.ts';
-import { guideAfter } from '#puzzles/guide/taps.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { givenMoves, lossIn } from '#simulation/puzzles/attempt.ts';
+import { guideAfter } from '#simulation/puzzles/guide/taps.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { BoardFoot } from './board-foot.tsx';
 import type { StageProps } from './stage-props.ts';
 

@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import page from '#features/page/board-page.module.css';
-import { boardOfReplay } from '#figures/play/board-of-replay.ts';
-import { Board } from '#figures/stage/board.tsx';
-import { describeNextChoice } from '#figures/stage/stage-buttons.ts';
-import { isAtStart } from '#puzzles/attempt.ts';
-import type { BoardMove } from '#puzzles/board-moves.ts';
+import page from '#view/features/page/board-page.module.css';
+import { boardOfReplay } from '#view/figures/play/board-of-replay.ts';
+import { Board } from '#view/figures/stage/board.tsx';
+import { describeNextChoice } from '#view/figures/stage/stage-buttons.ts';
+import { isAtStart } from '#simulation/puzzles/attempt.ts';
+import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { RoundBoardProps } from './round-timeline.tsx';
 import { useScenery } from './use-scenery.ts';
 

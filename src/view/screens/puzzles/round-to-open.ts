@@ -1,6 +1,6 @@
 import type { ProvenRound } from '#content/compiled.ts';
-import { isRoundSolved } from '#progress/course/puzzle-progress.ts';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
+import { isRoundSolved } from '#study/progress/course/puzzle-progress.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 
 /** The rounds that a puzzle leads through, without those that are only kept for whoever looks for them. */
 export const mainRounds = (rounds: readonly ProvenRound[]): readonly ProvenRound[] =>

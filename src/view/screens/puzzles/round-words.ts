@@ -1,13 +1,13 @@
 /** What the board says and announces about the player's last tap. */
 import { useEffect, useRef } from 'preact/hooks';
-import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import { withSelectedMove } from '#figures/board/move-list.tsx';
-import { timersLeft } from '#figures/timeline/budgets.ts';
-import { lossIn } from '#puzzles/attempt.ts';
-import { liveText } from '#puzzles/condition.ts';
-import type { GoalPart } from '#puzzles/judge.ts';
-import { lastState, type Replay } from '#simulator/replay.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import { lastMoveWords } from '#view/figures/play/last-move-words.ts';
+import { withSelectedMove } from '#view/figures/board/move-list.tsx';
+import { timersLeft } from '#view/figures/timeline/budgets.ts';
+import { lossIn } from '#simulation/puzzles/attempt.ts';
+import { liveText } from '#simulation/puzzles/condition.ts';
+import type { GoalPart } from '#simulation/puzzles/judge.ts';
+import { lastState, type Replay } from '#simulation/simulator/replay.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import { countWords } from './round-foot.tsx';
 import type { StageProps } from './stage-props.ts';
 import type { RoundBoard } from './use-round-board.ts';

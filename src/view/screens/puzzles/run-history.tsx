@@ -1,8 +1,8 @@
 import { useMemo } from 'preact/hooks';
-import { GrowingDiagram } from '#figures/play/growing-diagram.tsx';
-import { runOfGame } from '#figures/play/run-of-game.ts';
-import { hasTimeline } from '#figures/timeline/story.ts';
-import { TimelineOfRun, type TimelineOfRunProps } from '#figures/timeline/timeline-of-run.tsx';
+import { GrowingDiagram } from '#view/figures/play/growing-diagram.tsx';
+import { runOfGame } from '#view/figures/play/run-of-game.ts';
+import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { TimelineOfRun, type TimelineOfRunProps } from '#view/figures/timeline/timeline-of-run.tsx';
 import styles from './round-details.module.css';
 
 /** Everything that has happened so far, with the latest move in view. */

@@ -1,7 +1,7 @@
-import { sharedText, shareRun } from '#puzzles/share-link.ts';
-import { fullHref } from '#services/device/navigation-service.ts';
-import { backTo } from '#simulator/replay.ts';
-import { CopyLink } from '#features/page/copy-link.tsx';
+import { sharedText, shareRun } from '#simulation/puzzles/share-link.ts';
+import { fullHref } from '#device/services/device/navigation-service.ts';
+import { backTo } from '#simulation/simulator/replay.ts';
+import { CopyLink } from '#view/features/page/copy-link.tsx';
 import type { StageProps } from './stage-props.ts';
 
 /** A link to the present position, or to the start of a solved round, so that a friend can still solve it. */

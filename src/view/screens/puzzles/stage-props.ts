@@ -1,5 +1,5 @@
-import type { CurrentAttempt } from '#puzzles/attempt.ts';
-import type { RoundInPlay } from '#puzzles/round-in-play.ts';
+import type { CurrentAttempt } from '#simulation/puzzles/attempt.ts';
+import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 
 /** What each stage of a puzzle is given: before the first move, while playing, and at the end. */

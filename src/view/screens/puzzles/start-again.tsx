@@ -1,5 +1,5 @@
-import { Button } from '#ui/controls/button.tsx';
-import { isAtStart } from '#puzzles/attempt.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { isAtStart } from '#simulation/puzzles/attempt.ts';
 import type { StageProps } from './stage-props.ts';
 
 interface StartAgainProps extends StageProps {

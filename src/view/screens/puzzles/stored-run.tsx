@@ -1,23 +1,23 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { failed } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { useRunPlayer } from '#figures/player/use-run-player.ts';
-import { PlayerButtons } from '#figures/player/player-buttons.tsx';
-import type { MovePath } from '#puzzles/play.ts';
-import { boardOfReplay } from '#figures/play/board-of-replay.ts';
-import type { BoardMarking, Marks } from '#figures/play/marks.ts';
-import { Board } from '#figures/stage/board.tsx';
-import { sceneryOfGame } from '#figures/stage/scenery.ts';
-import type { Game, GameResult } from '#puzzles/game.ts';
-import { loadGame } from '#puzzles/load-game.ts';
-import { replayAll, type Replay } from '#simulator/replay.ts';
-import { lastMoveWords } from '#figures/play/last-move-words.ts';
+import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
+import { PlayerButtons } from '#view/figures/player/player-buttons.tsx';
+import type { MovePath } from '#simulation/puzzles/play.ts';
+import { boardOfReplay } from '#view/figures/play/board-of-replay.ts';
+import type { BoardMarking, Marks } from '#view/figures/play/marks.ts';
+import { Board } from '#view/figures/stage/board.tsx';
+import { sceneryOfGame } from '#view/figures/stage/scenery.ts';
+import type { Game, GameResult } from '#simulation/puzzles/game.ts';
+import { loadGame } from '#simulation/puzzles/load-game.ts';
+import { replayAll, type Replay } from '#simulation/simulator/replay.ts';
+import { lastMoveWords } from '#view/figures/play/last-move-words.ts';
 import styles from './round-details.module.css';
-import { finalBoard } from '#figures/play/final-board.ts';
-import { hasTimeline } from '#figures/timeline/story.ts';
-import { TimelineOfRun } from '#figures/timeline/timeline-of-run.tsx';
+import { finalBoard } from '#view/figures/play/final-board.ts';
+import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { TimelineOfRun } from '#view/figures/timeline/timeline-of-run.tsx';
 import type { PuzzleTelling } from './telling.ts';
-import type { BoardState } from '#simulator/board.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
 
 interface RunProps {
   readonly path: MovePath;

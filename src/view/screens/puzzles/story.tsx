@@ -1,14 +1,14 @@
 import { useId, useState } from 'preact/hooks';
-import { labLinkOfPuzzle } from '#figures/player/lab-link.ts';
-import { scriptOf } from '#figures/play/run-of-game.ts';
-import { Prose } from '#figures/prose.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
+import { labLinkOfPuzzle } from '#view/figures/player/lab-link.ts';
+import { scriptOf } from '#view/figures/play/run-of-game.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
 import type { PuzzleModel } from './puzzle-model.ts';
 import { caveat } from './puzzle-words.ts';
 import styles from './puzzle-screen.module.css';
 import { mainRounds, standInOf } from './round-to-open.ts';
-import page from '#features/page/board-page.module.css';
+import page from '#view/features/page/board-page.module.css';
 
 interface StoryProps {
   readonly model: PuzzleModel;

@@ -1,13 +1,13 @@
 import { useRef, useState } from 'preact/hooks';
-import { hasBundles } from '#puzzles/guide/taps.ts';
-import { startsWith, type MovePath } from '#puzzles/play.ts';
-import { brokenOff } from '#figures/proof/use-proof.ts';
-import { isClaimRight } from '#puzzles/judge.ts';
-import { MOST_STATES } from '#puzzles/prove.ts';
-import type { PathOutcome } from '#services/simulation/search-service.ts';
-import { useServices } from '#services/services.ts';
-import { announce } from '#ui/layout/live-region.tsx';
-import { solutionPathOf } from '#puzzles/attempt.ts';
+import { hasBundles } from '#simulation/puzzles/guide/taps.ts';
+import { startsWith, type MovePath } from '#simulation/puzzles/play.ts';
+import { brokenOff } from '#view/figures/proof/use-proof.ts';
+import { isClaimRight } from '#simulation/puzzles/judge.ts';
+import { MOST_STATES } from '#simulation/puzzles/prove.ts';
+import type { PathOutcome } from '#device/services/simulation/search-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
 import type { StageProps } from './stage-props.ts';
 
 /** `never`: no position of the round leads to the goal. */

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import { plainText } from '#content/text/markup.ts';
 import type { Reason } from '#content/puzzles/puzzle.ts';
-import type { MovePath } from '#puzzles/play.ts';
-import { isClaimRight } from '#puzzles/judge.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import type { MovePath } from '#simulation/puzzles/play.ts';
+import { isClaimRight } from '#simulation/puzzles/judge.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import type { StageProps } from './stage-props.ts';
 
 interface Refutation {

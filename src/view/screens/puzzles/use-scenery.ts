@@ -1,8 +1,8 @@
 import { useMemo } from 'preact/hooks';
-import { sceneryOfGame, type Scenery } from '#figures/stage/scenery.ts';
-import { isClaimRight } from '#puzzles/judge.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import { solutionPathOf } from '#puzzles/attempt.ts';
+import { sceneryOfGame, type Scenery } from '#view/figures/stage/scenery.ts';
+import { isClaimRight } from '#simulation/puzzles/judge.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
 import type { StageProps } from './stage-props.ts';
 
 export const useScenery = ({ model, roundInPlay: { game, round } }: StageProps): Scenery =>

@@ -1,10 +1,10 @@
 /** Decides whether a round's situation shares the screen with the live board. */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { hasTimeline } from '#figures/timeline/story.ts';
-import { isAtStart } from '#puzzles/attempt.ts';
-import { observeSize } from '#ui/layout/observe-size.ts';
-import { useIsSplit, useMedia } from '#ui/layout/use-media.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { isAtStart } from '#simulation/puzzles/attempt.ts';
+import { observeSize } from '#view/ui/layout/observe-size.ts';
+import { useIsSplit, useMedia } from '#view/ui/layout/use-media.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { focusGoal } from './goal.tsx';
 import type { StageProps } from './stage-props.ts';
 

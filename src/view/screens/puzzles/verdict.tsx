@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useFocus } from '#ui/layout/focus.ts';
+import { useFocus } from '#view/ui/layout/focus.ts';
 import { Feedback } from './feedback.tsx';
 
 interface VerdictProps {

@@ -1,7 +1,7 @@
 import type { PuzzleSummary } from '#content/compiled.ts';
-import type { Day } from '#planner/day.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
+import type { Day } from '#study/planner/day.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { wayAfterSection, type WayOn } from '#view/features/day/way-on.tsx';
 import { nextPuzzle } from './next-puzzle.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 

@@ -1,5 +1,5 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
 
 /** The path behind a question's link, which names a section, a concept, or a paragraph of either. */
 export function linkPath(to: string, modules: readonly ModuleSummary[]): string {

@@ -1,12 +1,12 @@
 import type { Drawings, ModuleSummary, QuestionPages } from '#content/compiled.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { LinkRow } from '#ui/controls/link-row.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { Tile } from '#ui/drawing/tile.tsx';
-import { Rows } from '#features/page/fold-row.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import type { Screen } from '#features/page/screen.ts';
-import grid from '#features/page/tile-grid.module.css';
+import { href } from '#device/services/device/navigation-service.ts';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { Tile } from '#view/ui/drawing/tile.tsx';
+import { Rows } from '#view/features/page/fold-row.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import type { Screen } from '#view/features/page/screen.ts';
+import grid from '#view/features/page/tile-grid.module.css';
 import { ReviewTile } from './review-tile.tsx';
 
 interface ModelsData {

@@ -1,12 +1,12 @@
 import { counted } from '#base/counted.ts';
 import type { QuestionPages } from '#content/compiled.ts';
-import { isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
-import { systemName } from '#services/design-review/review-fields.ts';
-import { href } from '#services/device/navigation-service.ts';
-import type { Services } from '#services/services.ts';
-import { Ring } from '#ui/drawing/ring.tsx';
-import { Tile } from '#ui/drawing/tile.tsx';
-import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
+import { isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { systemName } from '#device/services/design-review/review-fields.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { Ring } from '#view/ui/drawing/ring.tsx';
+import { Tile } from '#view/ui/drawing/tile.tsx';
+import { keepLoading, stateOf, useWatched } from '#view/features/page/screen-model.ts';
 
 function createReviewsModel({ progress }: Services) {
   const { state, set } = stateOf<{ readonly reviews: readonly WritingRow[] }>({ reviews: [] });

@@ -2,14 +2,14 @@ import { useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { Drawings, RecordPage } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { hasWordBeginning, normalized, wordsIn } from '#text-search/find-words.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { EmptyState } from '#ui/layout/empty-state.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { FindField } from '#features/page/find-field.tsx';
-import { useFindWords } from '#features/page/list-state.ts';
-import { PageHeader } from '#features/page/page-header.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { hasWordBeginning, normalized, wordsIn } from '#study/text-search/find-words.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { EmptyState } from '#view/ui/layout/empty-state.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { FindField } from '#view/features/page/find-field.tsx';
+import { useFindWords } from '#view/features/page/list-state.ts';
+import { PageHeader } from '#view/features/page/page-header.tsx';
 import { SystemRuns } from './system-runs.tsx';
 
 interface RecordListProps {

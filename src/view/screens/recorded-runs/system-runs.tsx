@@ -2,12 +2,12 @@ import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
 import type { Drawings, RecordPage } from '#content/compiled.ts';
 import type { Drawing } from '#content/figures/drawing.ts';
-import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/device/navigation-service.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { Banner } from '#ui/drawing/banner.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import type { Hue } from '#ui/styles/hue.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { Banner } from '#view/ui/drawing/banner.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import type { Hue } from '#view/ui/styles/hue.ts';
 import styles from './system-runs.module.css';
 
 interface SystemRunsProps {

@@ -1,7 +1,7 @@
 /** The three parts of a page to look up a protocol: what a node keeps, what it sends, and what it does. */
 import type { RuleHarm, ReferencePage, ReferenceRule } from '#content/reference/reference-page.ts';
-import { labLinkOfProtocol } from '#figures/player/lab-link.ts';
-import { Prose } from '#figures/prose.tsx';
+import { labLinkOfProtocol } from '#view/figures/player/lab-link.ts';
+import { Prose } from '#view/figures/prose.tsx';
 import styles from './reference-screen.module.css';
 
 interface PartProps {

@@ -1,15 +1,15 @@
 import type { ComponentChildren } from 'preact';
-import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import type { StudyCard } from '#services/cards/study-card.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { whenAskedAgain } from '#planner/returns.ts';
-import { readCollection } from '#services/study/read-collection.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { MenuDialog } from '#ui/controls/menu-dialog.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
-import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
+import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import type { StudyCard } from '#device/services/cards/study-card.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { whenAskedAgain } from '#study/planner/returns.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { MenuDialog } from '#view/ui/controls/menu-dialog.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
 import type { ReviewModel } from './review-model.ts';
 
 export interface CardActionsProps {

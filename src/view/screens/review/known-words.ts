@@ -1,5 +1,5 @@
 import { counted } from '#base/counted.ts';
-import type { Grade } from '#scheduling/memory.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
 
 /** Says how many cards the learner knew, given the first grade of each. */
 export function knownWords(grades: readonly Grade[]): string {

@@ -1,16 +1,16 @@
 /** Finds a review's questions. Each loader also loads the view, so that a question never waits for its code. */
-import { parseDrillId } from '#assessment/drill-head.ts';
-import { sectionOfItem } from '#assessment/mixed-draw.ts';
-import { chooseCardDrill } from '#drills/card-drills.ts';
-import { isCurrent } from '#planner/collection.ts';
-import { findQuizQuestion, isFirstSitting, isReadyForQuiz } from '#planner/quiz-question.ts';
-import { isTaught } from '#progress/course/played-steps.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
-import { loadDrills } from '#services/content/load-drills.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { Services } from '#services/services.ts';
-import { loadQuestion } from '#services/study/load-question.ts';
+import { parseDrillId } from '#study/assessment/drill-head.ts';
+import { sectionOfItem } from '#study/assessment/mixed-draw.ts';
+import { chooseCardDrill } from '#study/drills/card-drills.ts';
+import { isCurrent } from '#study/planner/collection.ts';
+import { findQuizQuestion, isFirstSitting, isReadyForQuiz } from '#study/planner/quiz-question.ts';
+import { isTaught } from '#study/progress/course/played-steps.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
+import { loadDrills } from '#device/services/content/load-drills.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { Services } from '#device/services/services.ts';
+import { loadQuestion } from '#device/services/study/load-question.ts';
 import type { ReviewQuestion } from './review-question.ts';
 
 /** The questions that the learner missed on an earlier day, apart from any that aren't on this device. */

@@ -1,7 +1,7 @@
 /** The transitions of a review that concern its questions. They're pure, like those in `review-state.ts`. */
-import type { EventBody } from '#progress/log/event.ts';
-import { firstGrades, sessionCounts } from '#scheduling/session.ts';
-import type { Instant } from '#scheduling/study-day.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { firstGrades, sessionCounts } from '#study/scheduling/session.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 import { askCard, buildUndo, type PendingStep, recordGrade, type ReviewState } from './review-state.ts';
 

@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
-import { nextReviewDay } from '#planner/rhythm.ts';
-import { describeDue, studyDayOf } from '#scheduling/study-day.ts';
-import { useServices } from '#services/services.ts';
-import { returnWords } from '#services/study/grading.ts';
-import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import type { QuestionWork } from '#features/item/open-item.ts';
+import { nextReviewDay } from '#study/planner/rhythm.ts';
+import { describeDue, studyDayOf } from '#study/scheduling/study-day.ts';
+import { useServices } from '#device/services/services.ts';
+import { returnWords } from '#device/services/study/grading.ts';
+import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import type { QuestionWork } from '#view/features/item/open-item.ts';
 import { canAnswer } from './question-steps.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 import type { ReviewState } from './review-state.ts';

@@ -3,20 +3,20 @@ import { computed } from '@preact/signals';
 import { ok, type Result } from '#base/result.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
-import { type Collection, collectionOf } from '#planner/collection.ts';
-import { type Review, reviewForMore, reviewOf } from '#planner/review.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
-import { readOwnCards } from '#services/cards/read-own-cards.ts';
-import { takeCountedCollection } from '#services/study/counted-collection.ts';
-import { previewGrades } from '#services/study/grading.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { readStudyRows, readCollection } from '#services/study/read-collection.ts';
-import type { Services } from '#services/services.ts';
-import { prepareCards } from '#features/cards/prepare-cards.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
-import { stateOf } from '#features/page/screen-model.ts';
+import { type Collection, collectionOf } from '#study/planner/collection.ts';
+import { type Review, reviewForMore, reviewOf } from '#study/planner/review.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
+import { readOwnCards } from '#device/services/cards/read-own-cards.ts';
+import { takeCountedCollection } from '#device/services/study/counted-collection.ts';
+import { previewGrades } from '#device/services/study/grading.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { readStudyRows, readCollection } from '#device/services/study/read-collection.ts';
+import type { Services } from '#device/services/services.ts';
+import { prepareCards } from '#view/features/cards/prepare-cards.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
+import { stateOf } from '#view/features/page/screen-model.ts';
 import { answerQuestion, closeQuestion, findPendingQuiz, skipQuestion } from './question-steps.ts';
 import { cardsLeftOf } from './review-size.ts';
 import {
@@ -46,7 +46,7 @@ const loadQuestions = (loader: 'loadMissedQuestions' | 'loadNewQuestion', servic
 
 /** The plan is too large to load before the first card. If it can't be loaded, the review counts as unfinished. */
 const isReviewFinished = (collection: Collection): Promise<boolean> =>
-  import('#planner/plan.ts').then(({ openReview }) => !openReview(collection)).catch(() => false);
+  import('#study/planner/plan.ts').then(({ openReview }) => !openReview(collection)).catch(() => false);
 
 const readOwn = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
   readOwnCards(
@@ -129,7 +129,8 @@ export function createReviewModel(services: Services) {
   const readReview = async (
     choose: (collection: Collection) => Review,
   ): Promise<Result<LoadedReview, StorageError>> => {
-    if (query) return (await import('#services/cards/read-filtered-review.ts')).readFilteredReview(services, query);
+    if (query)
+      return (await import('#device/services/cards/read-filtered-review.ts')).readFilteredReview(services, query);
     const counted = takeCountedCollection(services);
     const read = counted ? ok(counted) : await readCollection(services);
     return read.ok ? ok({ ...choose(read.value), collection: read.value }) : read;

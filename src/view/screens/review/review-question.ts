@@ -1,6 +1,6 @@
 import type { Item } from '#content/questions/item.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import type { GradePreview } from '#services/study/grading.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import type { GradePreview } from '#device/services/study/grading.ts';
 
 export interface ReviewQuestion {
   /** A missed question or a drill takes its card's place and grades it. A quiz question follows the review, unscored. */

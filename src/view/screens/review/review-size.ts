@@ -1,7 +1,7 @@
-import type { Collection } from '#planner/collection.ts';
-import { isBuried } from '#scheduling/next-day.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
-import type { EntryKey, NavigationService } from '#services/device/navigation-service.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import { isBuried } from '#study/scheduling/next-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import type { EntryKey, NavigationService } from '#device/services/device/navigation-service.ts';
 
 /** How many of the day's cards were already done when the link was followed. */
 const START: EntryKey<{ readonly day: StudyDay; readonly done: number }> = { name: 'reviewStart' };

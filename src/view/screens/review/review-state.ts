@@ -1,9 +1,9 @@
 /** The state of one review and its transitions. They are pure, so the model does all reading and writing. */
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
-import type { Collection } from '#planner/collection.ts';
-import type { EventBody, LogEvent } from '#progress/log/event.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import type { Grade } from '#scheduling/memory.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
 import {
   currentCard,
   firstGrades,
@@ -12,14 +12,14 @@ import {
   sessionCounts,
   startSession,
   type Session,
-} from '#scheduling/session.ts';
-import type { Instant } from '#scheduling/study-day.ts';
-import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
-import type { StudyCard } from '#services/cards/study-card.ts';
-import { cardGraded, previewAt, type GradePreview } from '#services/study/grading.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { isDoubleTap } from '#features/cards/double-tap.ts';
-import { gradesUndone } from '#features/cards/grades-undone.ts';
+} from '#study/scheduling/session.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
+import type { StudyCard } from '#device/services/cards/study-card.ts';
+import { cardGraded, previewAt, type GradePreview } from '#device/services/study/grading.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { isDoubleTap } from '#view/features/cards/double-tap.ts';
+import { gradesUndone } from '#view/features/cards/grades-undone.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 
 /** What the review showed before a step, and the events that take the step back. */

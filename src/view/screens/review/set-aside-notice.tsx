@@ -1,5 +1,5 @@
-import { Button } from '#ui/controls/button.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 
 interface SetAsideNoticeProps {
   /** Says whether the card returns tomorrow or stays away. */

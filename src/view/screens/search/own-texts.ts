@@ -2,19 +2,19 @@
 import { useEffect, useState } from 'preact/hooks';
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import { queryOfFilter } from '#services/cards/card-filter.ts';
-import { type CardList, type ImportedDeck, type ListedCard, readCardList } from '#services/cards/card-list.ts';
-import { deckNamesOfCard, importDeck } from '#services/cards/decks.ts';
-import { findRetiredWordings, type RetiredWording } from '#services/cards/retired-cards.ts';
-import { shownWords } from '#services/cards/study-card.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { useServices } from '#services/services.ts';
-import { normalized } from '#text-search/find-words.ts';
-import type { Findable } from '#text-search/findable.ts';
-import { hasWord } from '#text-search/has-word.ts';
-import type { OwnTexts, WeighedTerm } from '#text-search/rank.ts';
-import { promptLine } from '#features/cards/card-line.tsx';
-import type { Note } from '#features/notes/note.ts';
+import { queryOfFilter } from '#device/services/cards/card-filter.ts';
+import { type CardList, type ImportedDeck, type ListedCard, readCardList } from '#device/services/cards/card-list.ts';
+import { deckNamesOfCard, importDeck } from '#device/services/cards/decks.ts';
+import { findRetiredWordings, type RetiredWording } from '#device/services/cards/retired-cards.ts';
+import { shownWords } from '#device/services/cards/study-card.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { useServices } from '#device/services/services.ts';
+import { normalized } from '#study/text-search/find-words.ts';
+import type { Findable } from '#study/text-search/findable.ts';
+import { hasWord } from '#study/text-search/has-word.ts';
+import type { OwnTexts, WeighedTerm } from '#study/text-search/rank.ts';
+import { promptLine } from '#view/features/cards/card-line.tsx';
+import type { Note } from '#view/features/notes/note.ts';
 
 /** The list of cards shows the others. */
 const MOST_CARDS = 5;

@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { ContentUnavailable, type ContentService } from '#services/content/content-service.ts';
-import type { Services } from '#services/services.ts';
-import { indexing, type CourseIndex } from '#text-search/course-index.ts';
-import { findablesOf } from '#text-search/findable.ts';
-import { stateOf } from '#features/page/screen-model.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { ContentUnavailable, type ContentService } from '#device/services/content/content-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { indexing, type CourseIndex } from '#study/text-search/course-index.ts';
+import { findablesOf } from '#study/text-search/findable.ts';
+import { stateOf } from '#view/features/page/screen-model.ts';
 
 interface SearchState {
   /** What the results are for, which lags behind the field while the learner types. */

@@ -1,14 +1,14 @@
 import type { ComponentChildren } from 'preact';
-import { useShownRows } from '#features/page/list-state.ts';
-import { CAME_FROM, href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
-import { answeringPassage } from '#text-search/answering-sentence.ts';
-import type { Findable } from '#text-search/findable.ts';
-import { weightIn } from '#text-search/query-terms.ts';
-import type { SearchResults, WeighedTerm } from '#text-search/rank.ts';
-import { stemsOf } from '#text-search/words.ts';
+import { useShownRows } from '#view/features/page/list-state.ts';
+import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { answeringPassage } from '#study/text-search/answering-sentence.ts';
+import type { Findable } from '#study/text-search/findable.ts';
+import { weightIn } from '#study/text-search/query-terms.ts';
+import type { SearchResults, WeighedTerm } from '#study/text-search/rank.ts';
+import { stemsOf } from '#study/text-search/words.ts';
 import styles from './search-screen.module.css';
 
 const kindNames: Record<Findable['kind'], string> = {

@@ -1,14 +1,14 @@
 import { useState } from 'preact/hooks';
-import { ReportForm } from '#features/cards/report-form.tsx';
-import { useFormDraft } from '#features/writing/use-form-draft.ts';
-import { readFirstPaint } from '#services/device/first-paint.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { LinkRow } from '#ui/controls/link-row.tsx';
-import { focusNextText, onEnter } from '#ui/controls/on-enter.ts';
-import { Sheet } from '#ui/layout/sheet.tsx';
-import { InstallSteps } from '#features/saving/install-steps.tsx';
-import { Part } from '#features/page/you-page.tsx';
+import { ReportForm } from '#view/features/cards/report-form.tsx';
+import { useFormDraft } from '#view/features/writing/use-form-draft.ts';
+import { readFirstPaint } from '#device/services/device/first-paint.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { focusNextText, onEnter } from '#view/ui/controls/on-enter.ts';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import { InstallSteps } from '#view/features/saving/install-steps.tsx';
+import { Part } from '#view/features/page/you-page.tsx';
 
 export function AboutPart() {
   // The steps depend on the device, so the prerendered page has none.

@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'preact/hooks';
-import { AddQuestion } from '#features/backup/add-question.tsx';
-import type { BackupModel } from '#features/backup/backup-model.ts';
-import { BackupOutcome } from '#features/backup/backup-outcome.tsx';
-import { EarlierCopies } from '#features/backup/earlier-copies.tsx';
-import { FileButton } from '#features/backup/file-button.tsx';
-import { OutcomeNotice } from '#features/backup/outcome-notice.tsx';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
+import { AddQuestion } from '#view/features/backup/add-question.tsx';
+import type { BackupModel } from '#view/features/backup/backup-model.ts';
+import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
+import { EarlierCopies } from '#view/features/backup/earlier-copies.tsx';
+import { FileButton } from '#view/features/backup/file-button.tsx';
+import { OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
 import type { KeepingModel } from './keeping-model.ts';
-import { Part } from '#features/page/you-page.tsx';
+import { Part } from '#view/features/page/you-page.tsx';
 import styles from './settings-screen.module.css';
 
 interface BackupPartProps {
@@ -86,7 +86,7 @@ function SaveButton({ model }: { readonly model: BackupModel }) {
   );
 }
 
-const loadExportDialog = async () => (await import('#features/cards/export-dialog.tsx')).ExportDialog;
+const loadExportDialog = async () => (await import('#view/features/cards/export-dialog.tsx')).ExportDialog;
 
 function ForOtherPrograms({ model }: { readonly model: KeepingModel }) {
   const { exported, toExport, hasDesignReviews, isBusy } = model.state.value;

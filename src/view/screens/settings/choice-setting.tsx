@@ -1,5 +1,5 @@
 import { useId, useRef } from 'preact/hooks';
-import { classNames } from '#ui/styles/class-names.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import styles from './settings-screen.module.css';
 
 interface ChoiceSettingProps<Value extends string> {

@@ -1,13 +1,13 @@
 /** What Settings says below the deadline's fields. */
 import { counted } from '#base/counted.ts';
-import { formatCardsLeft, formatStepsLeft } from '#features/day/deadline-words.ts';
-import { dateWords } from '#features/words/date-words.ts';
-import { getDailyShare, isChosenDay } from '#planner/deadline-pace.ts';
-import type { Deadline } from '#planner/deadline.ts';
-import type { StudyPlan } from '#planner/outlook.ts';
-import { isWeekly } from '#planner/rhythm.ts';
-import { minutesForStep } from '#planner/tasks.ts';
-import { minutesForCards } from '#scheduling/review-time.ts';
+import { formatCardsLeft, formatStepsLeft } from '#view/features/day/deadline-words.ts';
+import { dateWords } from '#view/features/words/date-words.ts';
+import { getDailyShare, isChosenDay } from '#study/planner/deadline-pace.ts';
+import type { Deadline } from '#study/planner/deadline.ts';
+import type { StudyPlan } from '#study/planner/outlook.ts';
+import { isWeekly } from '#study/planner/rhythm.ts';
+import { minutesForStep } from '#study/planner/tasks.ts';
+import { minutesForCards } from '#study/scheduling/review-time.ts';
 
 /** One paragraph on what a study day takes, and one on what's left. */
 export function describeDeadline(deadline: Deadline, plan: StudyPlan): readonly string[] {

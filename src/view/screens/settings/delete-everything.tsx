@@ -1,15 +1,15 @@
 import { useState } from 'preact/hooks';
-import type { BackupModel } from '#features/backup/backup-model.ts';
-import { OtherCourseNotice } from '#features/backup/other-course-notice.tsx';
-import { OutcomeNotice } from '#features/backup/outcome-notice.tsx';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { Deferred } from '#ui/layout/deferred.tsx';
+import type { BackupModel } from '#view/features/backup/backup-model.ts';
+import { OtherCourseNotice } from '#view/features/backup/other-course-notice.tsx';
+import { OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { KeepingModel } from './keeping-model.ts';
 import styles from './settings-screen.module.css';
 
-const loadBeforeLeaving = async () => (await import('#features/sync/sync-entry.ts')).loadBeforeLeaving();
+const loadBeforeLeaving = async () => (await import('#view/features/sync/sync-entry.ts')).loadBeforeLeaving();
 
 interface DeleteEverythingProps {
   readonly model: KeepingModel;

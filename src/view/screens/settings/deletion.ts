@@ -1,16 +1,16 @@
 /** The steps of "Delete everything", and what the learner is told about the result. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { defaultSettings } from '#progress/log/settings.ts';
-import { forgetInterruption } from '#services/backup/interruptions.ts';
-import { removeAllDrafts } from '#services/device/drafts.ts';
-import { keepText } from '#services/device/kept-text.ts';
-import { removeAllVisits } from '#services/device/visits.ts';
-import type { Services } from '#services/services.ts';
-import { interruptibly, isInterrupted } from '#services/study/interruptible.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { backupErrorWords } from '#features/backup/backup-words.ts';
-import type { Outcome } from '#features/backup/outcome-notice.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
+import { forgetInterruption } from '#device/services/backup/interruptions.ts';
+import { removeAllDrafts } from '#device/services/device/drafts.ts';
+import { keepText } from '#device/services/device/kept-text.ts';
+import { removeAllVisits } from '#device/services/device/visits.ts';
+import type { Services } from '#device/services/services.ts';
+import { interruptibly, isInterrupted } from '#device/services/study/interruptible.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
 type DeletionError = StorageError | { readonly kind: 'no-copy' };
 

@@ -1,12 +1,12 @@
 /** Exports the learner's grades and design reviews to files that other programs can read. */
 import { counted } from '#base/counted.ts';
 import { ok, type Result } from '#base/result.ts';
-import { isPresent } from '#progress/writing/writing.ts';
-import { reviewLogCsv } from '#services/backup/exports.ts';
-import { designReviewMarkdown } from '#services/design-review/design-entry.ts';
-import { fullHref } from '#services/device/navigation-service.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
+import { isPresent } from '#study/progress/writing/writing.ts';
+import { reviewLogCsv } from '#device/services/backup/exports.ts';
+import { designReviewMarkdown } from '#device/services/design-review/design-entry.ts';
+import { fullHref } from '#device/services/device/navigation-service.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
 
 interface ExportFile {
   readonly name: string;

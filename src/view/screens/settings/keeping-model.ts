@@ -1,15 +1,15 @@
-import { missingPartWords } from '#features/page/missing-part.tsx';
-import type { StorageState } from '#services/device/device-service.ts';
-import type { StoreSummary } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import { backupErrorWords } from '#features/backup/backup-words.ts';
-import type { Outcome } from '#features/backup/outcome-notice.tsx';
-import { saveFile } from '#features/files/save-file.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { CardList } from '#services/cards/card-list.ts';
+import { missingPartWords } from '#view/features/page/missing-part.tsx';
+import type { StorageState } from '#device/services/device/device-service.ts';
+import type { StoreSummary } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
+import { saveFile } from '#view/features/files/save-file.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { CardList } from '#device/services/cards/card-list.ts';
 import { deleteEverything } from './deletion.ts';
 import type { Export } from './export-file.ts';
-import { keepLoading, stateOf } from '#features/page/screen-model.ts';
+import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
 
 interface KeepingState {
   readonly summary: StoreSummary | null;
@@ -85,7 +85,7 @@ export function createKeepingModel(services: Services) {
       }),
     openCardExport: () =>
       alone(async () => {
-        const { readCardList } = await import('#services/cards/card-list.ts');
+        const { readCardList } = await import('#device/services/cards/card-list.ts');
         const list = await readCardList(services).catch(nullIfUnavailable);
         if (list?.ok) return { toExport: list.value, exported: null };
         const words = list ? backupErrorWords(list.error) : await missingPartWords(device, NOT_HERE);

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { countMissingImages } from '#services/images/missing-images.ts';
-import { useServices } from '#services/services.ts';
+import { countMissingImages } from '#device/services/images/missing-images.ts';
+import { useServices } from '#device/services/services.ts';
 import { useLastSync } from './use-last-sync.ts';
-import { Notice } from '#ui/layout/notice.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** How many pictures the cards are missing, or `null` until they're counted. `isBusy` is true during a restore or a deletion. */
 export function useMissingPictures(isBusy: boolean): number | null {

@@ -1,5 +1,5 @@
-import { NumberField } from '#ui/controls/number-field.tsx';
-import { numberTyped } from '#ui/controls/number-typed.ts';
+import { NumberField } from '#view/ui/controls/number-field.tsx';
+import { numberTyped } from '#view/ui/controls/number-typed.ts';
 import { useDraft } from './use-draft.ts';
 import styles from './settings-screen.module.css';
 

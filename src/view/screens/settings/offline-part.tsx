@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
-import { MissingPart } from '#features/page/missing-part.tsx';
-import { Part } from '#features/page/you-page.tsx';
-import { offlineError } from '#services/updates/offline-error.ts';
-import { type OfflineReadiness, watchOfflineReadiness } from '#services/updates/offline-readiness.ts';
-import { refusedFile } from '#services/updates/refused-file.ts';
-import { Notice } from '#ui/layout/notice.tsx';
+import { MissingPart } from '#view/features/page/missing-part.tsx';
+import { Part } from '#view/features/page/you-page.tsx';
+import { offlineError } from '#device/services/updates/offline-error.ts';
+import { type OfflineReadiness, watchOfflineReadiness } from '#device/services/updates/offline-readiness.ts';
+import { refusedFile } from '#device/services/updates/refused-file.ts';
+import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** The service worker answers late, and its answer changes while it downloads, so this part comes last on the page. */
 export function OfflinePart() {

@@ -1,8 +1,8 @@
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { ChoiceSetting } from './choice-setting.tsx';
-import { Part } from '#features/page/you-page.tsx';
-import { WORD_GAP } from '#ui/text/word-gap.ts';
+import { Part } from '#view/features/page/you-page.tsx';
+import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 import type { SettingsModel } from './settings-model.ts';
 import styles from './settings-screen.module.css';
 

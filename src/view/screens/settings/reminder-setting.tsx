@@ -1,13 +1,13 @@
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
-import { hourWords, keepReminderHour, keptReminderHour } from '#features/reminder/reminder-hour.ts';
-import { saveReminder } from '#features/reminder/save-reminder.ts';
-import type { Settings } from '#progress/log/settings.ts';
-import { isWeekly } from '#planner/rhythm.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { hourWords, keepReminderHour, keptReminderHour } from '#view/features/reminder/reminder-hour.ts';
+import { saveReminder } from '#view/features/reminder/save-reminder.ts';
+import type { Settings } from '#study/progress/log/settings.ts';
+import { isWeekly } from '#study/planner/rhythm.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './settings-screen.module.css';
 import { rhythmWords } from './weekly-setting.tsx';
 

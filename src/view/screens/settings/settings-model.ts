@@ -1,16 +1,16 @@
 import { computed, signal } from '@preact/signals';
-import { defaultSettings, type SettingName, type Settings } from '#progress/log/settings.ts';
-import type { StudyPlan } from '#planner/outlook.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import type { Deadline } from '#planner/deadline.ts';
-import { hasMissedChosenDays } from '#planner/missed-days.ts';
-import { planOf } from '#planner/plan.ts';
-import { studyPlanOf } from '#planner/study-plan.ts';
-import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import { defaultSettings, type SettingName, type Settings } from '#study/progress/log/settings.ts';
+import type { StudyPlan } from '#study/planner/outlook.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import type { Deadline } from '#study/planner/deadline.ts';
+import { hasMissedChosenDays } from '#study/planner/missed-days.ts';
+import { planOf } from '#study/planner/plan.ts';
+import { studyPlanOf } from '#study/planner/study-plan.ts';
+import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 
 export type SettingsModel = ReturnType<typeof createSettingsModel>;
 

@@ -1,11 +1,11 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { createBackupModel } from '#features/backup/backup-model.ts';
-import { useServices } from '#services/services.ts';
-import { useWatched } from '#features/page/screen-model.ts';
-import type { Screen } from '#features/page/screen.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { YouPage } from '#features/page/you-page.tsx';
-import { moveFocus } from '#ui/layout/focus.ts';
+import { createBackupModel } from '#view/features/backup/backup-model.ts';
+import { useServices } from '#device/services/services.ts';
+import { useWatched } from '#view/features/page/screen-model.ts';
+import type { Screen } from '#view/features/page/screen.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { YouPage } from '#view/features/page/you-page.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 import { AboutPart } from './about-part.tsx';
 import { BackupPart } from './backup-part.tsx';
 import { createKeepingModel } from './keeping-model.ts';

@@ -1,13 +1,13 @@
 import { counted } from '#base/counted.ts';
 import type { TrackFront } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { SourceLine } from '#ui/text/source-line.tsx';
-import { PageHeader } from '#features/page/page-header.tsx';
-import type { Screen } from '#features/page/screen.ts';
-import { isoDateWords } from '#features/words/date-words.ts';
-import { WORD_GAP } from '#ui/text/word-gap.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { SourceLine } from '#view/ui/text/source-line.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import type { Screen } from '#view/features/page/screen.ts';
+import { isoDateWords } from '#view/features/words/date-words.ts';
+import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 import styles from './sources-screen.module.css';
 
 export const sourcesScreen: Screen<TrackFront> = {

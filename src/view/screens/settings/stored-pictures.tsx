@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { removeUnusedImages } from '#services/images/unused-images.ts';
-import { useServices } from '#services/services.ts';
-import { backupErrorWords, megabytes } from '#features/backup/backup-words.ts';
-import { type Outcome, OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import { removeUnusedImages } from '#device/services/images/unused-images.ts';
+import { useServices } from '#device/services/services.ts';
+import { backupErrorWords, megabytes } from '#view/features/backup/backup-words.ts';
+import { type Outcome, OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
 import { useLastSync } from './use-last-sync.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
 
 interface StoredPicturesProps {
   /** Whether a restore, its undo or a deletion is running. They change the pictures apart from the log. */

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { useServices } from '#services/services.ts';
+import { useServices } from '#device/services/services.ts';
 
 /** The last sync that has worked, for screens that show what a sync may bring. While sync is off, its code is not loaded. */
 export function useLastSync(): object | undefined {

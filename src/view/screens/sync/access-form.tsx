@@ -1,18 +1,18 @@
 import { useId, useState } from 'preact/hooks';
-import { newKey } from '#services/sync/pairing-code.ts';
+import { newKey } from '#device/services/sync/pairing-code.ts';
 import {
   type FieldError,
   accessFieldsOf,
   type AccessFields,
   accessFrom,
   webAddressOf,
-} from '#services/sync/access-fields.ts';
-import type { Pairing, RemoteAccess } from '#services/sync/sync-service.ts';
-import { OptionList } from '#ui/answers/option-list.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
+} from '#device/services/sync/access-fields.ts';
+import type { Pairing, RemoteAccess } from '#device/services/sync/sync-service.ts';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { FoldedCorsSettings, Instructions } from './instructions.tsx';
-import { codeErrorWords } from '#features/sync/problem-words.ts';
+import { codeErrorWords } from '#view/features/sync/problem-words.ts';
 import { Refusal } from './refusal.tsx';
 import styles from './sync-screen.module.css';
 import { type ConnectingProps, useConnecting } from './use-connecting.ts';

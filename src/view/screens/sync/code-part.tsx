@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'preact/hooks';
 import { encodeQR } from 'qr';
-import { Part } from '#features/page/you-page.tsx';
-import { KeepCodeButtons } from '#features/sync/keep-code.tsx';
-import { codeOf } from '#services/sync/pairing-code.ts';
-import type { Pairing, SyncService } from '#services/sync/sync-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
+import { Part } from '#view/features/page/you-page.tsx';
+import { KeepCodeButtons } from '#view/features/sync/keep-code.tsx';
+import { codeOf } from '#device/services/sync/pairing-code.ts';
+import type { Pairing, SyncService } from '#device/services/sync/sync-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
 import styles from './sync-screen.module.css';
 
 /** Shows the code only on request, because it is a password, and asks the learner to keep it until they have. */

@@ -1,8 +1,8 @@
 /** How to prepare each kind of storage, with no more permissions than sync needs. */
-import { siteOrigin } from '#services/device/navigation-service.ts';
-import type { RemoteAccess } from '#services/sync/sync-service.ts';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { CodeBlock } from '#ui/text/code-block.tsx';
+import { siteOrigin } from '#device/services/device/navigation-service.ts';
+import type { RemoteAccess } from '#device/services/sync/sync-service.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { CodeBlock } from '#view/ui/text/code-block.tsx';
 import { bucketServices } from './bucket-services.ts';
 import { corsCommandFor, corsRuleFor, giteaCorsFor } from './cors-rule.ts';
 import styles from './sync-screen.module.css';

@@ -1,7 +1,7 @@
 /** Reads a QR code with the camera. Few need it, so it is a file of its own, in the optional cache. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { decodeQR } from 'qr/decode.js';
-import { type Outcome, OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import { type Outcome, OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
 import styles from './sync-screen.module.css';
 
 const LOOK_EVERY_MS = 150;

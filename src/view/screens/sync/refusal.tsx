@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { type Outcome, OutcomeNotice } from '#features/backup/outcome-notice.tsx';
-import { ServerMessage } from '#features/sync/server-message.tsx';
-import type { SyncProblem } from '#services/sync/sync-service.ts';
-import { bringIntoView } from '#ui/layout/bring-into-view.ts';
+import { type Outcome, OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
+import { ServerMessage } from '#view/features/sync/server-message.tsx';
+import type { SyncProblem } from '#device/services/sync/sync-service.ts';
+import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 
 /** Says why a form did not go through. It stands below the button, which may be at the edge of the screen. */
 export function Refusal({ outcome }: { readonly outcome: (Outcome & { readonly problem?: SyncProblem }) | null }) {

@@ -1,18 +1,18 @@
 import { useState } from 'preact/hooks';
-import type { Screen } from '#features/page/screen.ts';
-import { Part, YouPage } from '#features/page/you-page.tsx';
-import { useSync } from '#features/sync/use-sync.ts';
-import { OpenChoices } from '#features/writing/open-choices.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
-import { moveFocus } from '#ui/layout/focus.ts';
-import { Banner } from '#ui/drawing/banner.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import type { Screen } from '#view/features/page/screen.ts';
+import { Part, YouPage } from '#view/features/page/you-page.tsx';
+import { useSync } from '#view/features/sync/use-sync.ts';
+import { OpenChoices } from '#view/features/writing/open-choices.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { Banner } from '#view/ui/drawing/banner.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { syncDrawing } from './sync-drawing.ts';
 import { CodePart } from './code-part.tsx';
 import { ConnectionPart } from './connection-part.tsx';
 import { JoinForm } from './join-form.tsx';
-import { href } from '#services/device/navigation-service.ts';
+import { href } from '#device/services/device/navigation-service.ts';
 import { AccessForm } from './access-form.tsx';
 import { StatusPart } from './status-part.tsx';
 

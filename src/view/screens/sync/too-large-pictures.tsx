@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
-import { imagesNamedBy } from '#progress/decks/images-in-use.ts';
-import { isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
-import { useServices } from '#services/services.ts';
-import type { TooLargeImage } from '#services/sync/sync-service.ts';
-import { tooLargeWords } from '#features/sync/problem-words.ts';
-import { Notice } from '#ui/layout/notice.tsx';
+import { imagesNamedBy } from '#study/progress/decks/images-in-use.ts';
+import { isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { useServices } from '#device/services/services.ts';
+import type { TooLargeImage } from '#device/services/sync/sync-service.ts';
+import { tooLargeWords } from '#view/features/sync/problem-words.ts';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './sync-screen.module.css';
 
 const PICTURES_NAMED = 5;

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
-import type { Outcome } from '#features/backup/outcome-notice.tsx';
-import type { Pairing, SyncProblem, SyncService } from '#services/sync/sync-service.ts';
-import { announce } from '#ui/layout/live-region.tsx';
-import { problemWords } from '#features/sync/problem-words.ts';
+import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
+import type { Pairing, SyncProblem, SyncService } from '#device/services/sync/sync-service.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { problemWords } from '#view/features/sync/problem-words.ts';
 
 export interface ConnectingProps {
   readonly sync: SyncService;

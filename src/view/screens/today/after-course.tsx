@@ -1,8 +1,8 @@
-import type { Day } from '#planner/day.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { TotalsRow } from '#features/memory/totals-row.tsx';
-import { totalsOf } from '#progress/course/totals.ts';
+import type { Day } from '#study/planner/day.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { TotalsRow } from '#view/features/memory/totals-row.tsx';
+import { totalsOf } from '#study/progress/course/totals.ts';
 
 /** The end of the page for somebody who has passed the course. */
 export function AfterCourse({ day: { rows, puzzles, collection, plan } }: { readonly day: Day }) {

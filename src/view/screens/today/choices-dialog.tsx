@@ -1,5 +1,5 @@
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { OpenChoices } from '#features/writing/open-choices.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { OpenChoices } from '#view/features/writing/open-choices.tsx';
 
 /** Lets the learner settle every open choice without leaving the screen. */
 export function ChoicesDialog({ onClose }: { readonly onClose: () => void }) {

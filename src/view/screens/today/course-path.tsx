@@ -1,8 +1,8 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Day } from '#planner/day.ts';
-import { moduleProgress } from '#progress/course/module-progress.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import type { Day } from '#study/planner/day.ts';
+import { moduleProgress } from '#study/progress/course/module-progress.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './course-path.module.css';
 
 /** The whole course as one wire, beside the day on a wide screen. The module that the learner is in shows its sections. */

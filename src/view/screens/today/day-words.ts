@@ -1,14 +1,14 @@
 /** What Today says around its list. */
 import { counted } from '#base/counted.ts';
-import type { Day } from '#planner/day.ts';
-import { dueByOf } from '#planner/due-cards.ts';
-import { queueOf, reviewForMore } from '#planner/review.ts';
-import { FEW_CARDS } from '#planner/tasks.ts';
-import { finishingPass, isListed } from '#progress/course/standing.ts';
-import { isWeekly } from '#planner/rhythm.ts';
-import { comingWords, moreDueWords } from '#features/day/left-words.ts';
-import { FIVE_CARDS, STUDY_MORE, type Way } from '#features/day/step-words.ts';
-import { minutesForCards } from '#scheduling/review-time.ts';
+import type { Day } from '#study/planner/day.ts';
+import { dueByOf } from '#study/planner/due-cards.ts';
+import { queueOf, reviewForMore } from '#study/planner/review.ts';
+import { FEW_CARDS } from '#study/planner/tasks.ts';
+import { finishingPass, isListed } from '#study/progress/course/standing.ts';
+import { isWeekly } from '#study/planner/rhythm.ts';
+import { comingWords, moreDueWords } from '#view/features/day/left-words.ts';
+import { FIVE_CARDS, STUDY_MORE, type Way } from '#view/features/day/step-words.ts';
+import { minutesForCards } from '#study/scheduling/review-time.ts';
 
 const LONG_REVIEW_MINUTES = 10;
 

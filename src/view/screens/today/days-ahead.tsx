@@ -1,11 +1,11 @@
 /** Draws Today as it will look on the coming days if the log stays as it is. */
 import { render, type VNode } from 'preact';
-import { DAY_MS, type Instant, type StudyDay } from '#scheduling/study-day.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { RememberedDay } from '#services/device/remembered-days.ts';
-import { ServicesContext, type Services } from '#services/services.ts';
+import { DAY_MS, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { RememberedDay } from '#device/services/device/remembered-days.ts';
+import { ServicesContext, type Services } from '#device/services/services.ts';
 import { DayView } from './returning.tsx';
-import { readToday } from '#services/study/read-day.ts';
+import { readToday } from '#device/services/study/read-day.ts';
 import { Week } from './week.tsx';
 
 /** Today and the week after it. */

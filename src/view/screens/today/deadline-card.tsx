@@ -1,15 +1,15 @@
 import type { VNode } from 'preact';
 import { capitalized } from '#base/capitalized.ts';
-import { formatCardsLeft, formatStepsLeft } from '#features/day/deadline-words.ts';
-import { formatDate, weekdayName } from '#features/words/date-words.ts';
-import type { Day } from '#planner/day.ts';
-import { hasWeekday, isChosenDay } from '#planner/deadline-pace.ts';
-import type { Deadline } from '#planner/deadline.ts';
-import { hasMissedChosenDays } from '#planner/missed-days.ts';
-import { countPlannedCards } from '#planner/new-cards.ts';
-import { weekdays } from '#progress/log/settings.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Icon } from '#ui/styles/icon.tsx';
+import { formatCardsLeft, formatStepsLeft } from '#view/features/day/deadline-words.ts';
+import { formatDate, weekdayName } from '#view/features/words/date-words.ts';
+import type { Day } from '#study/planner/day.ts';
+import { hasWeekday, isChosenDay } from '#study/planner/deadline-pace.ts';
+import type { Deadline } from '#study/planner/deadline.ts';
+import { hasMissedChosenDays } from '#study/planner/missed-days.ts';
+import { countPlannedCards } from '#study/planner/new-cards.ts';
+import { weekdays } from '#study/progress/log/settings.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './returning.module.css';
 
 /** It names dates and weekdays instead of saying "today", because a study day lasts past midnight. */

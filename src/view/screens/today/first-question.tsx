@@ -1,20 +1,20 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
-import { Prose } from '#figures/prose.tsx';
-import { keepText, keptText } from '#services/device/kept-text.ts';
-import { moveEntryToLog } from '#services/journal/journal-to-log.ts';
-import { useServices } from '#services/services.ts';
-import { TryList } from '#ui/answers/try-list.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { Banner } from '#ui/drawing/banner.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { bringIntoView } from '#ui/layout/bring-into-view.ts';
-import { Deferred, loadAhead } from '#ui/layout/deferred.tsx';
-import { useFocus } from '#ui/layout/focus.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
+import { useServices } from '#device/services/services.ts';
+import { TryList } from '#view/ui/answers/try-list.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Banner } from '#view/ui/drawing/banner.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
+import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
+import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from './today-screen.module.css';
 
-const loadReplay = async () => (await import('#figures/player/run-replay.tsx')).RunReplay;
+const loadReplay = async () => (await import('#view/figures/player/run-replay.tsx')).RunReplay;
 
 interface FirstQuestionProps {
   readonly hook: NonNullable<TrackIndex['hook']>;

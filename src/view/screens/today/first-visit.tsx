@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { useMedia } from '#ui/layout/use-media.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { useMedia } from '#view/ui/layout/use-media.ts';
 import { FirstQuestion } from './first-question.tsx';
 import styles from './today-screen.module.css';
 

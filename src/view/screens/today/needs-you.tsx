@@ -1,14 +1,14 @@
 /** What only the learner can settle. It stands at the top of Today, so it comes with the first render and moves nothing. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { needsLearner, needsNewToken, statusIn, useSync } from '#features/sync/sync-entry.ts';
-import { keptText } from '#services/device/kept-text.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
+import { needsLearner, needsNewToken, statusIn, useSync } from '#view/features/sync/sync-entry.ts';
+import { keptText } from '#device/services/device/kept-text.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './returning.module.css';
 
 const loadChoicesDialog = async () => (await import('./choices-dialog.tsx')).ChoicesDialog;

@@ -1,11 +1,11 @@
 /** What a row of Today's list says. */
 import { counted } from '#base/counted.ts';
-import type { Day } from '#planner/day.ts';
-import type { Task } from '#planner/tasks.ts';
-import { stepsFinishedOn, type FinishedStep } from '#progress/course/finished-steps.ts';
-import { dayStartMs } from '#scheduling/study-day.ts';
-import { describeRetake } from '#features/day/retake-notice.ts';
-import { taskWords } from '#features/day/step-words.ts';
+import type { Day } from '#study/planner/day.ts';
+import type { Task } from '#study/planner/tasks.ts';
+import { stepsFinishedOn, type FinishedStep } from '#study/progress/course/finished-steps.ts';
+import { dayStartMs } from '#study/scheduling/study-day.ts';
+import { describeRetake } from '#view/features/day/retake-notice.ts';
+import { taskWords } from '#view/features/day/step-words.ts';
 
 interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
   /** Absent while there's nothing to open. */

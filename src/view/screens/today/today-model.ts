@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import type { TrackIndex } from '#content/compiled.ts';
-import type { Day } from '#planner/day.ts';
-import { readFirstPaint } from '#services/device/first-paint.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import type { Services } from '#services/services.ts';
-import { beginCounting, endCounting } from '#services/study/counted-collection.ts';
-import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
-import { loadDayContent, readToday } from '#services/study/read-day.ts';
+import type { Day } from '#study/planner/day.ts';
+import { readFirstPaint } from '#device/services/device/first-paint.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { beginCounting, endCounting } from '#device/services/study/counted-collection.ts';
+import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
+import { loadDayContent, readToday } from '#device/services/study/read-day.ts';
 
 export interface TodayState {
   /** The answer to the first question of the course, or `null`. */

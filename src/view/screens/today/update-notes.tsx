@@ -2,16 +2,16 @@ import type { VNode } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { UpdateNote } from '#content/track.ts';
-import { useCollection } from '#features/memory/use-collection.ts';
-import { Prose } from '#figures/prose.tsx';
-import { findRetiredCards, RETIRED_CARDS_PATH } from '#services/cards/retired-cards.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { dismissUpdateNotes } from '#services/updates/update-notes.ts';
-import { IconButton } from '#ui/controls/icon-button.tsx';
-import { moveFocus } from '#ui/layout/focus.ts';
-import { announce } from '#ui/layout/live-region.tsx';
-import { observeSize } from '#ui/layout/observe-size.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { useCollection } from '#view/features/memory/use-collection.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { findRetiredCards, RETIRED_CARDS_PATH } from '#device/services/cards/retired-cards.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { dismissUpdateNotes } from '#device/services/updates/update-notes.ts';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { observeSize } from '#view/ui/layout/observe-size.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import css from './update-notes.module.css';
 
 interface UpdateNotesProps {

@@ -1,11 +1,11 @@
 import { counted } from '#base/counted.ts';
-import type { Day } from '#planner/day.ts';
-import { recentDays, activeDays } from '#planner/recent-days.ts';
-import type { DayRow } from '#progress/projections/rows.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
-import { Beads } from '#ui/drawing/beads.tsx';
+import type { Day } from '#study/planner/day.ts';
+import { recentDays, activeDays } from '#study/planner/recent-days.ts';
+import type { DayRow } from '#study/progress/projections/rows.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import { Beads } from '#view/ui/drawing/beads.tsx';
 import styles from './returning.module.css';
-import { WEEK_DAYS } from '#planner/rhythm.ts';
+import { WEEK_DAYS } from '#study/planner/rhythm.ts';
 
 /**
  * All days of study as a count, and the last seven days, lit where the learner studied. In the first week, the days that

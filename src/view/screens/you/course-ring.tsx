@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { moduleProgress } from '#progress/course/module-progress.ts';
-import type { Standing } from '#progress/course/standing.ts';
+import { moduleProgress } from '#study/progress/course/module-progress.ts';
+import type { Standing } from '#study/progress/course/standing.ts';
 import css from './course-ring.module.css';
 
 const RADIUS = 31;

@@ -1,9 +1,9 @@
 import { nameOfQuestion } from '#content/questions/question-words.ts';
-import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import type { StudyRows } from '#planner/collection.ts';
-import { anotherLook, questionBehind, type Look } from '#progress/memory/another-look.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { loadQuestion } from '#services/study/load-question.ts';
+import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
+import type { StudyRows } from '#study/planner/collection.ts';
+import { anotherLook, questionBehind, type Look } from '#study/progress/memory/another-look.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { loadQuestion } from '#device/services/study/load-question.ts';
 
 export interface NamedLook {
   readonly name: string;

@@ -1,21 +1,21 @@
 import { useRef } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
-import { rivalsOf } from '#progress/writing/writing.ts';
-import { harmlessMarkdown, harmlessPhrase } from '#services/backup/harmless-markdown.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { saveFile } from '#features/files/save-file.ts';
-import { BookmarkNote } from '#features/notes/bookmark-note.tsx';
-import { notesIn, type Note } from '#features/notes/note.ts';
-import { useNotes } from '#features/notes/use-notes.ts';
-import { PageHeader } from '#features/page/page-header.tsx';
-import type { Screen } from '#features/page/screen.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { EmptyState } from '#ui/layout/empty-state.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
-import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
+import { rivalsOf } from '#study/progress/writing/writing.ts';
+import { harmlessMarkdown, harmlessPhrase } from '#device/services/backup/harmless-markdown.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { saveFile } from '#view/features/files/save-file.ts';
+import { BookmarkNote } from '#view/features/notes/bookmark-note.tsx';
+import { notesIn, type Note } from '#view/features/notes/note.ts';
+import { useNotes } from '#view/features/notes/use-notes.ts';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import type { Screen } from '#view/features/page/screen.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { EmptyState } from '#view/ui/layout/empty-state.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import styles from './you-screen.module.css';
 
 export const notesScreen: Screen<TrackIndex> = {

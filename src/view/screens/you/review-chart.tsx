@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
-import { dateWords, dayWords } from '#features/words/date-words.ts';
-import type { ReviewedDay } from '#progress/memory/review-history.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
-import chart from '#ui/charts/chart.module.css';
+import { dateWords, dayWords } from '#view/features/words/date-words.ts';
+import type { ReviewedDay } from '#study/progress/memory/review-history.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import chart from '#view/ui/charts/chart.module.css';
 import css from './review-chart.module.css';
 
 const [LEFT, RIGHT, TOP, BASE] = [28, 320, 10, 100];

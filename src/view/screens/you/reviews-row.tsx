@@ -1,16 +1,16 @@
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { plainText } from '#content/text/markup.ts';
-import type { Collection } from '#planner/collection.ts';
-import { reviewHistory } from '#progress/memory/review-history.ts';
-import { describeDue } from '#scheduling/study-day.ts';
-import { askedCards } from '#planner/plan.ts';
-import { upcomingReview } from '#planner/returns.ts';
-import { upcomingWords } from '#features/day/upcoming-words.ts';
-import { FoldRow } from '#features/page/fold-row.tsx';
-import { findRetiredCards, getRetiredCardAnchor, RETIRED_CARDS_ID } from '#services/cards/retired-cards.ts';
-import { useServices } from '#services/services.ts';
-import { moveFocus } from '#ui/layout/focus.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import { reviewHistory } from '#study/progress/memory/review-history.ts';
+import { describeDue } from '#study/scheduling/study-day.ts';
+import { askedCards } from '#study/planner/plan.ts';
+import { upcomingReview } from '#study/planner/returns.ts';
+import { upcomingWords } from '#view/features/day/upcoming-words.ts';
+import { FoldRow } from '#view/features/page/fold-row.tsx';
+import { findRetiredCards, getRetiredCardAnchor, RETIRED_CARDS_ID } from '#device/services/cards/retired-cards.ts';
+import { useServices } from '#device/services/services.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 import { ReviewChart } from './review-chart.tsx';
 
 /** How the recent reviews went, when the next one is, and which cards an update has taken out of the reviews. */

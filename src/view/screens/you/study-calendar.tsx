@@ -2,11 +2,11 @@ import { Fragment, type VNode } from 'preact';
 import { counted } from '#base/counted.ts';
 import { groupedBy } from '#base/grouped-by.ts';
 import { listed } from '#base/listed.ts';
-import { activeDays } from '#planner/recent-days.ts';
-import type { DayRow } from '#progress/projections/rows.ts';
-import { WEEK_DAYS } from '#planner/rhythm.ts';
-import { localDateOf, type StudyDay } from '#scheduling/study-day.ts';
-import { dateWords, monthName, weekdayName } from '#features/words/date-words.ts';
+import { activeDays } from '#study/planner/recent-days.ts';
+import type { DayRow } from '#study/progress/projections/rows.ts';
+import { WEEK_DAYS } from '#study/planner/rhythm.ts';
+import { localDateOf, type StudyDay } from '#study/scheduling/study-day.ts';
+import { dateWords, monthName, weekdayName } from '#view/features/words/date-words.ts';
 import css from './study-calendar.module.css';
 
 const MOST_WEEKS = 5;

@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
-import type { Day } from '#planner/day.ts';
+import type { Day } from '#study/planner/day.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
-import { comingWords, moreDueWords } from '#features/day/left-words.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { comingWords, moreDueWords } from '#view/features/day/left-words.ts';
 import css from './suggestion-card.module.css';
 import type { Suggestion } from './suggestion.ts';
 

@@ -1,6 +1,6 @@
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { familiarityOf, isAddedSince } from '#progress/course/familiarity.ts';
-import type { SectionRow } from '#progress/projections/rows.ts';
+import { familiarityOf, isAddedSince } from '#study/progress/course/familiarity.ts';
+import type { SectionRow } from '#study/progress/projections/rows.ts';
 
 export interface UnreadSection {
   readonly module: ModuleSummary;

@@ -1,15 +1,15 @@
 import { signal } from '@preact/signals';
-import { calibration, type Calibration } from '#assessment/calibration.ts';
-import type { Collection, StudyRows } from '#planner/collection.ts';
-import { type Day, dayOf } from '#planner/day.ts';
-import { type Look, troubleCards } from '#progress/memory/another-look.ts';
-import { conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
-import type { StudyDay } from '#scheduling/study-day.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import type { Services } from '#services/services.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
-import { readStudyRows } from '#services/study/read-collection.ts';
-import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
+import { calibration, type Calibration } from '#study/assessment/calibration.ts';
+import type { Collection, StudyRows } from '#study/planner/collection.ts';
+import { type Day, dayOf } from '#study/planner/day.ts';
+import { type Look, troubleCards } from '#study/progress/memory/another-look.ts';
+import { conceptLevels, type ConceptLevels } from '#study/progress/memory/concept-level.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import type { Services } from '#device/services/services.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { readStudyRows } from '#device/services/study/read-collection.ts';
+import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
 import { loadLooks, type NamedLook } from './load-looks.ts';
 
 /** Where the learner stands. It arrives in one piece, so that nothing moves while the page loads. */

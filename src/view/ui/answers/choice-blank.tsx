@@ -1,8 +1,8 @@
-import { classNames } from '#ui/styles/class-names.ts';
-import { Icon } from '#ui/styles/icon.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import blank from './choice-blank.module.css';
-import css from '#ui/controls/select.module.css';
-import { WORD_GAP } from '#ui/text/word-gap.ts';
+import css from '#view/ui/controls/select.module.css';
+import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 
 interface BlankProps {
   /** The number of the gap, if the sentence has several. */

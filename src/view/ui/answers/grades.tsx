@@ -1,7 +1,7 @@
-import type { Grade } from '#scheduling/memory.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
+import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import css from './grades.module.css';
 
 interface GradesProps {

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import { announce } from '#ui/layout/live-region.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import css from './match-columns.module.css';
 import optionCss from './option-row.module.css';
 

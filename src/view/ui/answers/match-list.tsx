@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import { AnsweredOptions } from './answered-options.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import { MatchColumns } from './match-columns.tsx';
 import css from './option.module.css';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';

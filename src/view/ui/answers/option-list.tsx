@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useId } from 'preact/hooks';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
+import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import row from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 import css from './option.module.css';

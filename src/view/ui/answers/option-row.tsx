@@ -1,7 +1,7 @@
 /** The row that every option is shown in, whether it's a button, a radio button or already judged. */
 import type { ComponentChildren, VNode } from 'preact';
-import { KeyHint } from '#ui/controls/key-hint.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
+import { KeyHint } from '#view/ui/controls/key-hint.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import css from './option-row.module.css';
 
 export interface AnswerOption {

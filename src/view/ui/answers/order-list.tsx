@@ -1,10 +1,10 @@
 import { useLayoutEffect, useId, useRef } from 'preact/hooks';
 import { AnsweredSteps } from './answered-steps.tsx';
 import type { AnswerOption } from './option-row.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
-import { Icon } from '#ui/styles/icon.tsx';
-import iconButton from '#ui/controls/icon-button.module.css';
-import { announce } from '#ui/layout/live-region.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import iconButton from '#view/ui/controls/icon-button.module.css';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import optionCss from './option-row.module.css';
 import css from './order-list.module.css';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';

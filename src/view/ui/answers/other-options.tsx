@@ -1,7 +1,7 @@
 import type { ComponentProps, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { bringIntoView } from '#ui/layout/bring-into-view.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 import { AnsweredOptions } from './answered-options.tsx';
 import type { AnswerOption } from './option-row.tsx';
 import css from './option.module.css';

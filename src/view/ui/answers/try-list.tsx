@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
+import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import css from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 

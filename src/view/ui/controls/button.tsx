@@ -1,5 +1,5 @@
 import type { ComponentChildren, Ref } from 'preact';
-import { classNames } from '#ui/styles/class-names.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import css from './button.module.css';
 
 export interface ButtonProps {

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { announce } from '#ui/layout/live-region.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import { Button, type ButtonProps } from './button.tsx';
 
 interface CopyButtonProps extends Pick<ButtonProps, 'children' | 'variant' | 'isOff'> {

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { moveFocus } from '#ui/layout/focus.ts';
-import { announceClosed, LiveRegion } from '#ui/layout/live-region.tsx';
-import { lockScrolling } from '#ui/layout/lock-scrolling.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { announceClosed, LiveRegion } from '#view/ui/layout/live-region.tsx';
+import { lockScrolling } from '#view/ui/layout/lock-scrolling.ts';
 import { IconButton } from './icon-button.tsx';
 import { IsInDialog } from './shortcuts.ts';
 import css from './dialog.module.css';

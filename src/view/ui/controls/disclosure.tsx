@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { Icon } from '#ui/styles/icon.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import css from './disclosure.module.css';
 
 interface DisclosureProps {

@@ -1,5 +1,5 @@
 import { clickUnlessOff } from './button.tsx';
-import { Icon, type IconName } from '#ui/styles/icon.tsx';
+import { Icon, type IconName } from '#view/ui/styles/icon.tsx';
 import css from './icon-button.module.css';
 
 interface IconButtonProps {

@@ -1,5 +1,5 @@
 /** Decides whether a key goes to the focused control or to the screen's shortcuts. */
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 const TYPING = 'input:not([type=radio], [type=checkbox], [type=range]), textarea, select, [contenteditable]';
 const USES_ARROWS = 'input, [role=region]';

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useId } from 'preact/hooks';
 import { useShortcuts } from './shortcuts.ts';
-import { announce } from '#ui/layout/live-region.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import field from './number-field.module.css';
-import css from '#ui/answers/option.module.css';
+import css from '#view/ui/answers/option.module.css';
 import { ambiguityWords } from './number-typed.ts';
 import { onEnter } from './on-enter.ts';
 import { showWholeField } from './show-whole-field.ts';

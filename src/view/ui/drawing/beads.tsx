@@ -1,4 +1,4 @@
-import type { Hue } from '#ui/styles/hue.ts';
+import type { Hue } from '#view/ui/styles/hue.ts';
 import css from './beads.module.css';
 
 export interface Bead {

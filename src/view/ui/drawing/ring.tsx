@@ -1,4 +1,4 @@
-import { classNames } from '#ui/styles/class-names.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import type { Bead } from './beads.tsx';
 import { canvas } from './canvas.ts';
 import { LEAST_FOR_CHORDS, ringLayout } from './ring-layout.ts';

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Hue } from '#ui/styles/hue.ts';
+import type { Hue } from '#view/ui/styles/hue.ts';
 import css from './tile.module.css';
 
 interface TileProps {

@@ -1,6 +1,6 @@
 import type { ComponentChildren, ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { allStyles } from '#ui/styles/stylesheets.ts';
+import { allStyles } from '#view/ui/styles/stylesheets.ts';
 
 interface DeferredProps<Props> {
   /** Called only once, so passing a different function later has no effect. */

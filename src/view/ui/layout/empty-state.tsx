@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Drawing } from '#content/figures/drawing.ts';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import css from './empty-state.module.css';
 
 interface EmptyStateProps {

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import css from './foot.module.css';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
 interface FootProps {
   readonly children: ComponentChildren;

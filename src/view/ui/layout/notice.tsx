@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { classNames } from '#ui/styles/class-names.ts';
-import { IconButton } from '#ui/controls/icon-button.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import css from './notice.module.css';
 
 interface NoticeProps {

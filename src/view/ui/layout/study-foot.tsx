@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { Button, type ButtonProps } from '#ui/controls/button.tsx';
+import { Button, type ButtonProps } from '#view/ui/controls/button.tsx';
 import { Foot } from './foot.tsx';
 import css from './study-foot.module.css';
 

@@ -1,6 +1,6 @@
 import type { ComponentChildren, Ref, VNode } from 'preact';
-import { classNames } from '#ui/styles/class-names.ts';
-import type { Hue } from '#ui/styles/hue.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import type { Hue } from '#view/ui/styles/hue.ts';
 import css from './study-frame.module.css';
 
 interface StudyFrameProps {

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import type { Code } from '#content/lessons/section.ts';
 import css from './code-block.module.css';
-import { CopyButton } from '#ui/controls/copy-button.tsx';
-import { WORD_GAP } from '#ui/text/word-gap.ts';
+import { CopyButton } from '#view/ui/controls/copy-button.tsx';
+import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 
 /** A `command` may be for a shell, for SQL or for a file of settings. */
 type Language = Code['language'] | 'command';

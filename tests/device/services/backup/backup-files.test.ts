@@ -1,9 +1,9 @@
 /** Files as people and their tools really save them, and files that were chosen by mistake. */
 import { describe, expect, test } from 'vitest';
-import { backupErrorWords } from '#features/backup/backup-words.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import { writeBackup } from '#storage/backup-text.ts';
+import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import { writeBackup } from '#device/storage/backup-text.ts';
 import { linesOf, releases, sample } from '#tests/released/samples.ts';
 import { eventAfter } from '#tests/support/histories.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DeckCard } from '#content/compiled.ts';
-import type { LogEvent } from '#progress/log/event.ts';
-import { reviewLogCsv } from '#services/backup/exports.ts';
-import { exportCards } from '#services/cards/card-export.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { reviewLogCsv } from '#device/services/backup/exports.ts';
+import { exportCards } from '#device/services/cards/card-export.ts';
 import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';
 
 const at = Date.UTC(2026, 2, 1, 12);

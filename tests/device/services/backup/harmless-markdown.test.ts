@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { harmlessMarkdown, harmlessPhrase } from '#services/backup/harmless-markdown.ts';
+import { harmlessMarkdown, harmlessPhrase } from '#device/services/backup/harmless-markdown.ts';
 
 test.each([
   'It returns a `List<Order>`.',

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
-import { readFirstPaint, saveFirstPaint } from '#services/device/first-paint.ts';
-import { createKnownLog } from '#services/backup/known-log.ts';
-import type { StoreSummary } from '#services/study/progress-service.ts';
+import { readFirstPaint, saveFirstPaint } from '#device/services/device/first-paint.ts';
+import { createKnownLog } from '#device/services/backup/known-log.ts';
+import type { StoreSummary } from '#device/services/study/progress-service.ts';
 
 beforeEach(() => localStorage.clear());
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { fetchReceivedFile } from '#services/backup/received-file.ts';
+import { fetchReceivedFile } from '#device/services/backup/received-file.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

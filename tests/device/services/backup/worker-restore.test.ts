@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { ok } from '#base/result.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import { restoreInWorker, type RestoreWorker } from '#services/backup/worker-restore.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import { restoreInWorker, type RestoreWorker } from '#device/services/backup/worker-restore.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { countingTokens, valueOf } from '#tests/support/stores.ts';
-import type { RestoreReply, RestoreRequest } from '#workers/log-worker.ts';
+import type { RestoreReply, RestoreRequest } from '#device/workers/log-worker.ts';
 
 const request: RestoreRequest = { file: 'a backup', database: 'quorum', channel: 'quorum' };
 const report = { added: 3, addedIds: ['a', 'b', 'c'], alreadyInLog: 0, ofUnknownKind: 0, leftOut: [], missing: 0 };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { LARGEST_FILE_BYTES } from '#card-files/limits.ts';
-import { readFileText } from '#services/cards/card-file-text.ts';
+import { LARGEST_FILE_BYTES } from '#study/card-files/limits.ts';
+import { readFileText } from '#device/services/cards/card-file-text.ts';
 
 const text = 'Frage;Antwort\nGröße?;Très grand';
 const read = (bytes: Buffer | string, name = 'cards.csv') => readFileText(new File([Buffer.from(bytes)], name));

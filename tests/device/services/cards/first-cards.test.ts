@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { textsWritten } from '#progress/writing/writing-edits.ts';
-import { readCardList } from '#services/cards/card-list.ts';
-import { readFirstCards } from '#services/cards/first-cards.ts';
+import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { readCardList } from '#device/services/cards/card-list.ts';
+import { readFirstCards } from '#device/services/cards/first-cards.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { deleteCard, importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';

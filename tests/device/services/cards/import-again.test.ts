@@ -1,9 +1,9 @@
 /** Files that earlier releases misread are imported again. `stored` has the cards that their parsers made of each. */
 import { describe, expect, test } from 'vitest';
-import type { IncomingCard } from '#card-files/file-card.ts';
+import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import { textOf } from '#progress/writing/writing.ts';
+import { textOf } from '#study/progress/writing/writing.ts';
 import { ankiPackage, cloze, reversed } from '#tests/support/anki-packages.ts';
 import { readChosen } from '#tests/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';

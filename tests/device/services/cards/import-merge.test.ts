@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import { needsChoice } from '#progress/writing/writing.ts';
-import { undoImport } from '#services/cards/card-import.ts';
+import { needsChoice } from '#study/progress/writing/writing.ts';
+import { undoImport } from '#device/services/cards/card-import.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { cardLines, deleteCard, editCard, importCards, incoming } from '#tests/support/own-cards.ts';

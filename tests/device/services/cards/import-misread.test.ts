@@ -1,15 +1,15 @@
 /** The readers and the planner together, also with the cards that earlier releases have stored for the same files. */
 import { expect, test } from 'vitest';
-import type { IncomingCard } from '#card-files/file-card.ts';
+import type { IncomingCard } from '#study/card-files/file-card.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import { applyImport } from '#services/cards/card-import.ts';
-import { countCards, partedOf, withPairsParted } from '#services/cards/import-plan.ts';
-import { newVersion } from '#services/study/new-version.ts';
+import { applyImport } from '#device/services/cards/card-import.ts';
+import { countCards, partedOf, withPairsParted } from '#device/services/cards/import-plan.ts';
+import { newVersion } from '#device/services/study/new-version.ts';
 import { cardsIn, markdownIn } from '#tests/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { cardLines, incoming } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { planImport } from '#workers/import/plan-import.ts';
+import { planImport } from '#device/workers/import/plan-import.ts';
 
 const HTML = '#separator:tab\n#html:true\n';
 const overlined = (html: string): string => `<span style="text-decoration: overline">${html}</span>`;

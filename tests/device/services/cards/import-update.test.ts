@@ -1,14 +1,14 @@
 /** A newer file updates the import that it continues, and pairs the cards that it has reworded. */
 import { expect, test } from 'vitest';
-import type { IncomingCard } from '#card-files/file-card.ts';
-import { importsOf, noImports } from '#progress/decks/imports.ts';
-import { applyImport, undoImport } from '#services/cards/card-import.ts';
-import { countCards, rewordedOf, withPairsParted, withUnmatchedAway } from '#services/cards/import-plan.ts';
-import { newVersion } from '#services/study/new-version.ts';
+import type { IncomingCard } from '#study/card-files/file-card.ts';
+import { importsOf, noImports } from '#study/progress/decks/imports.ts';
+import { applyImport, undoImport } from '#device/services/cards/card-import.ts';
+import { countCards, rewordedOf, withPairsParted, withUnmatchedAway } from '#device/services/cards/import-plan.ts';
+import { newVersion } from '#device/services/study/new-version.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { cardLines, deleteCard, editCard, incoming } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { planImport } from '#workers/import/plan-import.ts';
+import { planImport } from '#device/workers/import/plan-import.ts';
 
 const cards = (...lines: string[]) =>
   lines

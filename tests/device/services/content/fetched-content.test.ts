@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { ContentUnavailable } from '#services/content/content-service.ts';
-import { fetchedContent } from '#services/content/fetched-content.ts';
+import { ContentUnavailable } from '#device/services/content/content-service.ts';
+import { fetchedContent } from '#device/services/content/fetched-content.ts';
 
 const files = { track: '1a', 'module-5.1': '2b' };
 

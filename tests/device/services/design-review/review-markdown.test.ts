@@ -1,9 +1,9 @@
 import MarkdownIt from 'markdown-it';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { unseenLossesOf } from '#design/unseen-losses.ts';
-import { applyEdit } from '#progress/writing/writing-edits.ts';
-import { blankWriting, type Texts, type WritingRow } from '#progress/writing/writing.ts';
-import { reopenedCount, textsForAdding, type FiledSetUp } from '#services/design-review/filed-set-up.ts';
+import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
+import { applyEdit } from '#study/progress/writing/writing-edits.ts';
+import { blankWriting, type Texts, type WritingRow } from '#study/progress/writing/writing.ts';
+import { reopenedCount, textsForAdding, type FiledSetUp } from '#device/services/design-review/filed-set-up.ts';
 import {
   ACCEPTED,
   acceptedField,
@@ -11,10 +11,10 @@ import {
   TRAP_APPLIES,
   TRAP_RULED_OUT,
   trapField,
-} from '#services/design-review/review-fields.ts';
-import { designReviewMarkdown } from '#services/design-review/review-markdown.ts';
-import { summaryOfReview, type AskedQuestion } from '#services/design-review/review-summary.ts';
-import { WITHDRAWN_ADVICE } from '#services/design-review/withdrawn-words.ts';
+} from '#device/services/design-review/review-fields.ts';
+import { designReviewMarkdown } from '#device/services/design-review/review-markdown.ts';
+import { summaryOfReview, type AskedQuestion } from '#device/services/design-review/review-summary.ts';
+import { WITHDRAWN_ADVICE } from '#device/services/design-review/withdrawn-words.ts';
 
 const at = Date.UTC(2026, 2, 1, 12);
 const markdown = (row: WritingRow, asked: readonly AskedQuestion[]) =>

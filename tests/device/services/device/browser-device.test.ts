@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
-import { createBrowserDevice } from '#services/device/browser-device.ts';
+import { createBrowserDevice } from '#device/services/device/browser-device.ts';
 import { runBootScript } from '#tests/support/boot-script.ts';
 
 const page = document.documentElement;

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { saveFirstPaint } from '#services/device/first-paint.ts';
-import { chooseStorageNames, storageName } from '#services/device/storage-names.ts';
+import { saveFirstPaint } from '#device/services/device/first-paint.ts';
+import { chooseStorageNames, storageName } from '#device/services/device/storage-names.ts';
 import { runBootScript } from '#tests/support/boot-script.ts';
 
 /** The name of the database that the deployment at `base` opens. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import { moveEntryToLog, moveJournalToLog } from '#services/journal/journal-to-log.ts';
-import type { PendingEvent } from '#services/journal/pending-event.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { moveEntryToLog, moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
+import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createJournal } from '#services/journal/journal.ts';
+import { createJournal } from '#device/services/journal/journal.ts';
 import { fakeStorage } from '#tests/support/fake-storage.ts';
 import { countingTokens } from '#tests/support/stores.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { SearchOptions } from '#services/simulation/search-service.ts';
-import { runSearch, type SearchWorker } from '#services/simulation/worker-search.ts';
-import { createSearcher, type SearchQuestion, type SearchReply } from '#workers/protocol-search.ts';
+import type { SearchOptions } from '#device/services/simulation/search-service.ts';
+import { runSearch, type SearchWorker } from '#device/services/simulation/worker-search.ts';
+import { createSearcher, type SearchQuestion, type SearchReply } from '#device/workers/protocol-search.ts';
 
 const question: SearchQuestion = { protocol: 'two-phase-commit', limit: 50_000 };
 const idle: SearchOptions = { onProgress: () => {}, signal: new AbortController().signal };

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import { createSnapshotService } from '#services/snapshots/log-snapshots.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import { createSnapshotService } from '#device/services/snapshots/log-snapshots.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { memoryCache } from '#tests/support/snapshot-cache.ts';
 import { countingTokens, valueOf } from '#tests/support/stores.ts';

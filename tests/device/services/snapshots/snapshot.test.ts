@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { surplusSnapshots, type Snapshot } from '#services/snapshots/snapshot.ts';
+import { surplusSnapshots, type Snapshot } from '#device/services/snapshots/snapshot.ts';
 
 /** Copies of up to four logs, oldest first. No two copies have the same events. */
 const copies = fc

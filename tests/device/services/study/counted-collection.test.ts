@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { DAY_MS } from '#scheduling/study-day.ts';
-import { beginCounting, takeCountedCollection } from '#services/study/counted-collection.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import { DAY_MS } from '#study/scheduling/study-day.ts';
+import { beginCounting, takeCountedCollection } from '#device/services/study/counted-collection.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 

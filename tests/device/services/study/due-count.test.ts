@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { countDueCards } from '#planner/due-cards.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { reviewForMore, reviewOf } from '#planner/review.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import { countDueCards } from '#study/planner/due-cards.ts';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { reviewForMore, reviewOf } from '#study/planner/review.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { cardProjection } from '#progress/projections/card-projection.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import { grades } from '#scheduling/memory.ts';
-import { cardGraded, memoryOf, previewGrades } from '#services/study/grading.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { cardProjection } from '#study/progress/projections/card-projection.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { grades } from '#study/scheduling/memory.ts';
+import { cardGraded, memoryOf, previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { lazyProgress } from '#services/study/lazy-progress.ts';
-import type { ProgressStore } from '#services/study/progress-service.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { lazyProgress } from '#device/services/study/lazy-progress.ts';
+import type { ProgressStore } from '#device/services/study/progress-service.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { countingTokens, errorOf, valueOf } from '#tests/support/stores.ts';
 

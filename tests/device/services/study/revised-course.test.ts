@@ -1,14 +1,14 @@
 /** A learner studies the fixture, and then an update splits its section and moves, removes and adds cards and questions. */
 import { expect, test } from 'vitest';
-import { countDueCards } from '#planner/due-cards.ts';
-import { cardsToStart } from '#planner/new-cards.ts';
-import { reviewOf } from '#planner/review.ts';
-import { moduleState } from '#progress/course/module-state.ts';
-import { nextStep } from '#progress/course/next-step.ts';
-import { loadMissedQuestions } from '#screens/review/load-questions.ts';
-import { readFilteredReview } from '#services/cards/read-filtered-review.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import { countDueCards } from '#study/planner/due-cards.ts';
+import { cardsToStart } from '#study/planner/new-cards.ts';
+import { reviewOf } from '#study/planner/review.ts';
+import { moduleState } from '#study/progress/course/module-state.ts';
+import { nextStep } from '#study/progress/course/next-step.ts';
+import { loadMissedQuestions } from '#view/screens/review/load-questions.ts';
+import { readFilteredReview } from '#device/services/cards/read-filtered-review.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 import { soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { createLearner, type Learner } from '#tests/support/learner.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultSettings } from '#progress/log/settings.ts';
-import { readSettings } from '#services/study/settings.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
+import { readSettings } from '#device/services/study/settings.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
 test('a setting has its default if it was never changed or cannot be read', async () => {

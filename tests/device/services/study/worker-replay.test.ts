@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { replay } from '#progress/projections/replay.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { replayInWorker, type ReplayWorker } from '#services/study/worker-replay.ts';
-import { createRebuilder, type RebuildReply } from '#workers/log-replay.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { replayInWorker, type ReplayWorker } from '#device/services/study/worker-replay.ts';
+import { createRebuilder, type RebuildReply } from '#device/workers/log-replay.ts';
 import { eventAfter, gradeOf, histories } from '#tests/support/histories.ts';
 
 /** Runs the worker's program on this thread. Messages are cloned, as they are between threads. */

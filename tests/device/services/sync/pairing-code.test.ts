@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { codeOf, readCode } from '#services/sync/pairing-code.ts';
-import { accessFieldsOf, type AccessFields, accessFrom } from '#services/sync/access-fields.ts';
-import type { Pairing, RemoteAccess } from '#sync/pairing.ts';
+import { codeOf, readCode } from '#device/services/sync/pairing-code.ts';
+import { accessFieldsOf, type AccessFields, accessFrom } from '#device/services/sync/access-fields.ts';
+import type { Pairing, RemoteAccess } from '#device/sync/pairing.ts';
 
 const key = btoa('k'.repeat(32));
 const repository = {

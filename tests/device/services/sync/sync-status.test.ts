@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { SyncProblem } from '#services/sync/sync-service.ts';
-import { needsLearner, statusIn } from '#services/sync/sync-status.ts';
+import type { SyncProblem } from '#device/services/sync/sync-service.ts';
+import { needsLearner, statusIn } from '#device/services/sync/sync-status.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { reloadOnMissingChunk } from '#services/updates/chunk-reload.ts';
+import { reloadOnMissingChunk } from '#device/services/updates/chunk-reload.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { refusedFile } from '#services/updates/refused-file.ts';
+import { refusedFile } from '#device/services/updates/refused-file.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
-import { ContentUnavailable, type ContentService } from '#services/content/content-service.ts';
-import { keepText } from '#services/device/kept-text.ts';
-import { skipUpdateNotes } from '#services/device/skip-update-notes.ts';
-import { unseenUpdateNotes } from '#services/updates/unseen-update-notes.ts';
-import { dismissUpdateNotes, loadUpdateNotes } from '#services/updates/update-notes.ts';
+import { ContentUnavailable, type ContentService } from '#device/services/content/content-service.ts';
+import { keepText } from '#device/services/device/kept-text.ts';
+import { skipUpdateNotes } from '#device/services/device/skip-update-notes.ts';
+import { unseenUpdateNotes } from '#device/services/updates/unseen-update-notes.ts';
+import { dismissUpdateNotes, loadUpdateNotes } from '#device/services/updates/update-notes.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 beforeEach(() => {

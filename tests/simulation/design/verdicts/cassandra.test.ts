@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { SettingValues } from '#design/model.ts';
-import { cassandraModel } from '#design/models/cassandra/model.ts';
-import { checkedSettings } from '#design/settings.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { cassandraModel } from '#simulation/design/models/cassandra/model.ts';
+import { checkedSettings } from '#simulation/design/settings.ts';
 import { adviceFor, changesOf } from '../advised.ts';
 import { proseOf } from '../set-ups.ts';
 import { fewestFaults } from '../verdict.ts';

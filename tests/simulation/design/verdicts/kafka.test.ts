@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { SettingValues } from '#design/model.ts';
-import { kafkaModel } from '#design/models/kafka/model.ts';
-import { checkedSettings, completeSettings } from '#design/settings.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { kafkaModel } from '#simulation/design/models/kafka/model.ts';
+import { checkedSettings, completeSettings } from '#simulation/design/settings.ts';
 import { adviceFor, changesOf } from '../advised.ts';
 import { answerTo, fewestFaults } from '../verdict.ts';
 

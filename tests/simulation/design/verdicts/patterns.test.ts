@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { lockModel } from '#design/models/lock/model.ts';
-import { outboxModel } from '#design/models/outbox/model.ts';
-import { retryModel } from '#design/models/retry/model.ts';
-import { checkedSettings, completeSettings } from '#design/settings.ts';
+import { lockModel } from '#simulation/design/models/lock/model.ts';
+import { outboxModel } from '#simulation/design/models/outbox/model.ts';
+import { retryModel } from '#simulation/design/models/retry/model.ts';
+import { checkedSettings, completeSettings } from '#simulation/design/settings.ts';
 import { adviceFor, changesOf } from '../advised.ts';
 import { answerTo, fewestFaults } from '../verdict.ts';
 

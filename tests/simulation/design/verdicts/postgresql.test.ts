@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { alternativesFor } from '#design/alternatives.ts';
-import { answersFor } from '#design/answers.ts';
-import { holds } from '#design/condition.ts';
-import type { FaultKind } from '#design/faults.ts';
-import type { SettingValues } from '#design/model.ts';
-import { postgresqlModel } from '#design/models/postgresql/model.ts';
-import { completeSettings } from '#design/settings.ts';
+import { alternativesFor } from '#simulation/design/alternatives.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import { holds } from '#simulation/design/condition.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { postgresqlModel } from '#simulation/design/models/postgresql/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
 import { proseOf } from '../set-ups.ts';
 import { answerTo, fewestFaults } from '../verdict.ts';
 

@@ -1,7 +1,7 @@
 /** What Redis's documentation and published analyses say, in our words. Each title ends with the id of its source. */
 import { describe, expect, test } from 'vitest';
-import type { SettingValues } from '#design/model.ts';
-import { redisModel } from '#design/models/redis/model.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { redisModel } from '#simulation/design/models/redis/model.ts';
 import { proseOf } from '../set-ups.ts';
 import { adviceFor, answerTo, fewestFaults } from '../verdict.ts';
 

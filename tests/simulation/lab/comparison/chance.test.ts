@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { followingChance, recordingChance, type RecordedDraw } from '#lab/comparison/chance.ts';
+import { followingChance, recordingChance, type RecordedDraw } from '#simulation/lab/comparison/chance.ts';
 
 const names = ['A', 'B'];
 

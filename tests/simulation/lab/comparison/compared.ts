@@ -1,8 +1,8 @@
-import { changesOf } from '#lab/comparison/changes.ts';
-import { compare, type Comparison } from '#lab/comparison/compare.ts';
-import { comparedTotals } from '#lab/comparison/comparison-words.ts';
-import { originalOf } from '#lab/comparison/original.ts';
-import type { LabModel } from '#screens/lab/lab-model.ts';
+import { changesOf } from '#simulation/lab/comparison/changes.ts';
+import { compare, type Comparison } from '#simulation/lab/comparison/compare.ts';
+import { comparedTotals } from '#simulation/lab/comparison/comparison-words.ts';
+import { originalOf } from '#simulation/lab/comparison/original.ts';
+import type { LabModel } from '#view/screens/lab/lab-model.ts';
 import { progressOf } from '#tests/view/screens/lab/open-lab.ts';
 
 /** Compares the run on the board with the change of this name. `joins` names a neighbour for each new node. */

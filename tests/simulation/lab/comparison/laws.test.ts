@@ -1,16 +1,16 @@
 /** What holds for the comparisons of every protocol. */
 import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
-import { changesOf } from '#lab/comparison/changes.ts';
-import { compare } from '#lab/comparison/compare.ts';
-import { timelineEntries, findingOf } from '#lab/comparison/comparison-words.ts';
-import { originalOf } from '#lab/comparison/original.ts';
-import { createLabRun, nothingYet } from '#lab/lab-run.ts';
-import type { LabSetUp } from '#lab/lab-set-up.ts';
-import type { Past } from '#lab/settings.ts';
-import { takeTo, type StartedRun } from '#lab/start-run.ts';
-import { catalog } from '#protocols/catalog.ts';
-import { moves } from '#simulator/moves.ts';
+import { changesOf } from '#simulation/lab/comparison/changes.ts';
+import { compare } from '#simulation/lab/comparison/compare.ts';
+import { timelineEntries, findingOf } from '#simulation/lab/comparison/comparison-words.ts';
+import { originalOf } from '#simulation/lab/comparison/original.ts';
+import { createLabRun, nothingYet } from '#simulation/lab/lab-run.ts';
+import type { LabSetUp } from '#simulation/lab/lab-set-up.ts';
+import type { Past } from '#simulation/lab/settings.ts';
+import { takeTo, type StartedRun } from '#simulation/lab/start-run.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { moves } from '#simulation/simulator/moves.ts';
 import { setUpOf } from '#tests/view/screens/lab/open-lab.ts';
 import { sampleOf, sampleOrWhole } from '#tests/support/sweep.ts';
 

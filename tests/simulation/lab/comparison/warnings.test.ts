@@ -1,17 +1,17 @@
 /** No change that is known to be unsafe may look free, in any protocol and from any setting. */
 import { expect, test } from 'vitest';
-import { assessmentOf, refusalOf } from '#lab/assessment.ts';
-import { changesOf } from '#lab/comparison/changes.ts';
-import { compare, type Comparison } from '#lab/comparison/compare.ts';
-import { findingOf, comparedTotals } from '#lab/comparison/comparison-words.ts';
-import { originalOf } from '#lab/comparison/original.ts';
-import { warningOf } from '#lab/comparison/warning.ts';
-import { createLabRun } from '#lab/lab-run.ts';
-import { healthyNetwork, type LabSettings } from '#lab/settings.ts';
-import { harmfulRun } from '#lab/unlucky-run.ts';
-import { catalog } from '#protocols/catalog.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { createLabModel } from '#screens/lab/lab-model.ts';
+import { assessmentOf, refusalOf } from '#simulation/lab/assessment.ts';
+import { changesOf } from '#simulation/lab/comparison/changes.ts';
+import { compare, type Comparison } from '#simulation/lab/comparison/compare.ts';
+import { findingOf, comparedTotals } from '#simulation/lab/comparison/comparison-words.ts';
+import { originalOf } from '#simulation/lab/comparison/original.ts';
+import { warningOf } from '#simulation/lab/comparison/warning.ts';
+import { createLabRun } from '#simulation/lab/lab-run.ts';
+import { healthyNetwork, type LabSettings } from '#simulation/lab/settings.ts';
+import { harmfulRun } from '#simulation/lab/unlucky-run.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { createLabModel } from '#view/screens/lab/lab-model.ts';
 import { modelOf, progressOf, setUpOf } from '#tests/view/screens/lab/open-lab.ts';
 import { again } from './compared.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { catalog } from '#protocols/catalog.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
 
 const isEntry = (value: unknown): value is CatalogEntry =>
   typeof value === 'object' && value !== null && 'example' in value && 'brokenRules' in value;

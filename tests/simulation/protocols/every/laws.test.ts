@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { canonicalJson } from '#simulator/digest.ts';
-import { moves } from '#simulator/moves.ts';
-import type { NodeSummary } from '#simulator/node-summary.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { backTo, indexesOf, play, replayAll, startReplay, lastState } from '#simulator/replay.ts';
-import { schedule } from '#simulator/schedule.ts';
-import { moveSentence } from '#simulator/sentence.ts';
-import { systemOf } from '#simulator/system.ts';
-import type { World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { backTo, indexesOf, play, replayAll, startReplay, lastState } from '#simulation/simulator/replay.ts';
+import { schedule } from '#simulation/simulator/schedule.ts';
+import { moveSentence } from '#simulation/simulator/sentence.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 
 const RANDOM_RUNS = sampleOrWhole(5, 15);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { catalog } from '#protocols/catalog.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
 import { SEEDS } from '../../../support/protocol-runs.ts';
 import { unsettledRun } from '../../../support/unsettled-run.ts';
 import { expectationsOf } from './expectations.ts';

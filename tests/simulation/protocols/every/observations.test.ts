@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { catalog } from '#protocols/catalog.ts';
-import { initialWorld } from '#simulator/apply.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { schedule } from '#simulator/schedule.ts';
-import type { World } from '#simulator/world.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { initialWorld } from '#simulation/simulator/apply.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { schedule } from '#simulation/simulator/schedule.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 const MOVES = 80;
 

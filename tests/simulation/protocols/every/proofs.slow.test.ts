@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { evidenceErrors, findEvidence } from '#authoring/prove/evidence.ts';
-import { catalog } from '#protocols/catalog.ts';
-import type { Example } from '#protocols/kit/catalog-entry.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import type { Example } from '#simulation/protocols/kit/catalog-entry.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { search } from '#simulation/simulator/search.ts';
+import { systemOf } from '#simulation/simulator/system.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { expectationsOf } from './expectations.ts';
 import { violationIn } from '../../../support/protocol-runs.ts';

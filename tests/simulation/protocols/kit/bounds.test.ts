@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { boundsOf } from '#protocols/kit/bounds.ts';
-import { catalog } from '#protocols/catalog.ts';
-import { leaseLockEntry } from '#protocols/lease-lock/entry.ts';
-import { requestResponseEntry } from '#protocols/request-response/entry.ts';
-import { twoPhaseCommitEntry } from '#protocols/two-phase-commit/entry.ts';
+import { boundsOf } from '#simulation/protocols/kit/bounds.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { leaseLockEntry } from '#simulation/protocols/lease-lock/entry.ts';
+import { requestResponseEntry } from '#simulation/protocols/request-response/entry.ts';
+import { twoPhaseCommitEntry } from '#simulation/protocols/two-phase-commit/entry.ts';
 
 test('the bounds of an example list its nodes, its requests, the faults that may happen and those that may not', () => {
   expect(boundsOf(requestResponseEntry.example())).toEqual([

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { exampleOf } from '#protocols/kit/variation.ts';
-import { requestResponseEntry } from '#protocols/request-response/entry.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
-import { moves } from '#simulator/moves.ts';
-import { scriptLine } from '#simulator/script-line.ts';
+import { exampleOf } from '#simulation/protocols/kit/variation.ts';
+import { requestResponseEntry } from '#simulation/protocols/request-response/entry.ts';
+import { apply, initialWorld } from '#simulation/simulator/apply.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
 
 test('without a variation, you get the example of the catalog entry', () => {
   const example = exampleOf(requestResponseEntry, {});

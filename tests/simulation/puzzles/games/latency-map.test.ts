@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Puzzle } from '#content/puzzles/puzzle.ts';
-import { latencyMapGame } from '#puzzles/games/latency-map-game.ts';
+import { latencyMapGame } from '#simulation/puzzles/games/latency-map-game.ts';
 import {
   latencyMap,
   median,
@@ -13,8 +13,8 @@ import {
   waitMs,
   writeMs,
   type Placement,
-} from '#puzzles/games/latency-map.ts';
-import { search } from '#simulator/search.ts';
+} from '#simulation/puzzles/games/latency-map.ts';
+import { search } from '#simulation/simulator/search.ts';
 
 const all = sites.map((_, site) => site);
 const pairs = all.flatMap((from) => all.map((to) => [from, to] as const));

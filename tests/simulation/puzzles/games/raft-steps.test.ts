@@ -6,8 +6,8 @@ import {
   leadsWithoutCommitted,
   raftSteps,
   type RaftStep,
-} from '#puzzles/games/raft-steps.ts';
-import { search } from '#simulator/search.ts';
+} from '#simulation/puzzles/games/raft-steps.ts';
+import { search } from '#simulation/simulator/search.ts';
 
 const bounds = { servers: 3, terms: 4, entries: 2 };
 const isUnsafe = (state: typeof figure8): boolean =>

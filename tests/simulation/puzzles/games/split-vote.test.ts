@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { leaderlessTerms, leaderOf, splitVote, worstOf, type SplitVoteOptions } from '#puzzles/games/split-vote.ts';
-import { search } from '#simulator/search.ts';
+import {
+  leaderlessTerms,
+  leaderOf,
+  splitVote,
+  worstOf,
+  type SplitVoteOptions,
+} from '#simulation/puzzles/games/split-vote.ts';
+import { search } from '#simulation/simulator/search.ts';
 
 const alike: SplitVoteOptions = {
   timeouts: [

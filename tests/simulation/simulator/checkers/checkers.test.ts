@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOf } from '#simulator/checkers/history.ts';
-import { brokenInvariant, firstViolation, type Invariant } from '#simulator/checkers/invariants.ts';
-import { linearizable } from '#simulator/checkers/linearizable.ts';
-import { type Guarantee, type SessionEvent, sessionViolations } from '#simulator/checkers/sessions.ts';
-import type { SequentialSpec } from '#simulator/checkers/specs.ts';
-import { initialWorld } from '#simulator/apply.ts';
-import { schedule } from '#simulator/schedule.ts';
-import type { World } from '#simulator/world.ts';
+import { eventsOf } from '#simulation/simulator/checkers/history.ts';
+import { brokenInvariant, firstViolation, type Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { linearizable } from '#simulation/simulator/checkers/linearizable.ts';
+import { type Guarantee, type SessionEvent, sessionViolations } from '#simulation/simulator/checkers/sessions.ts';
+import type { SequentialSpec } from '#simulation/simulator/checkers/specs.ts';
+import { initialWorld } from '#simulation/simulator/apply.ts';
+import { schedule } from '#simulation/simulator/schedule.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { type Toy, toyConfig } from '../toy-protocol.ts';
 
 const link = { latency: [1, 30], loss: 0.2, duplication: 0.3 } as const;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { randomFrom } from '#base/random.ts';
-import { type Operation, operationsOf, type RecordedEvent } from '#simulator/checkers/history.ts';
-import { type Linearizability, linearizable } from '#simulator/checkers/linearizable.ts';
-import { register, type RegisterOp, type SequentialSpec } from '#simulator/checkers/specs.ts';
+import { type Operation, operationsOf, type RecordedEvent } from '#simulation/simulator/checkers/history.ts';
+import { type Linearizability, linearizable } from '#simulation/simulator/checkers/linearizable.ts';
+import { register, type RegisterOp, type SequentialSpec } from '#simulation/simulator/checkers/specs.ts';
 import { naiveLinearizable } from './naive-linearizable.ts';
 import { keyValueSource, randomHistory, registerSource, type Source } from './random-history.ts';
 

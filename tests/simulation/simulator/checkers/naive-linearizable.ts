@@ -1,5 +1,5 @@
-import type { Operation } from '#simulator/checkers/history.ts';
-import type { SequentialSpec } from '#simulator/checkers/specs.ts';
+import type { Operation } from '#simulation/simulator/checkers/history.ts';
+import type { SequentialSpec } from '#simulation/simulator/checkers/specs.ts';
 
 /** Tries every order of the operations, with and without those of unknown outcome. This is too slow for the app. */
 export function naiveLinearizable<State, Op>(

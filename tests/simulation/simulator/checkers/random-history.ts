@@ -1,6 +1,6 @@
 import type { Random } from '#base/random.ts';
-import type { RecordedEvent } from '#simulator/checkers/history.ts';
-import type { RegisterOp, SequentialSpec } from '#simulator/checkers/specs.ts';
+import type { RecordedEvent } from '#simulation/simulator/checkers/history.ts';
+import type { RegisterOp, SequentialSpec } from '#simulation/simulator/checkers/specs.ts';
 
 /**
  * Makes the operations of a random history: `ask` draws an operation without an answer, `answer` adds the answer that

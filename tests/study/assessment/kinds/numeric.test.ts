@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findTrap } from '#assessment/kinds/numeric.ts';
+import { findTrap } from '#study/assessment/kinds/numeric.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { samples } from '../sample-items.ts';
 

@@ -1,5 +1,5 @@
-import { appendEntries } from '#drills/families/append-entries.ts';
-import { receiveAppendEntries } from '#protocols/raft/replication.ts';
+import { appendEntries } from '#study/drills/families/append-entries.ts';
+import { receiveAppendEntries } from '#simulation/protocols/raft/replication.ts';
 import { testFamily } from '../family-laws.ts';
 import { raftServer, withTerms } from '../raft-server.ts';
 

@@ -1,4 +1,4 @@
-import { breakTheFailover } from '#drills/families/break-the-failover.ts';
+import { breakTheFailover } from '#study/drills/families/break-the-failover.ts';
 import { faultSolver, postgresHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-laws.ts';
 

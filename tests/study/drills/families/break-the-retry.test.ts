@@ -1,4 +1,4 @@
-import { breakTheRetry } from '#drills/families/break-the-retry.ts';
+import { breakTheRetry } from '#study/drills/families/break-the-retry.ts';
 import { faultSolver, retryHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-laws.ts';
 

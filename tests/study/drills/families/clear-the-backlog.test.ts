@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { levels } from '#assessment/drill-head.ts';
-import { clearTheBacklog } from '#drills/families/clear-the-backlog.ts';
+import { levels } from '#study/assessment/drill-head.ts';
+import { clearTheBacklog } from '#study/drills/families/clear-the-backlog.ts';
 import { testFamily } from '../family-laws.ts';
 import { sampleDrill } from '../sample-drill.ts';
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Grid } from '#content/questions/item.ts';
-import { committedEntries } from '#drills/families/committed-entries.ts';
-import { levels } from '#assessment/drill-head.ts';
-import { receiveAppendEntriesReply } from '#protocols/raft/replication.ts';
-import { becomeLeader } from '#protocols/raft/server.ts';
-import { situationOf } from '#drills/drill-of.ts';
+import { committedEntries } from '#study/drills/families/committed-entries.ts';
+import { levels } from '#study/assessment/drill-head.ts';
+import { receiveAppendEntriesReply } from '#simulation/protocols/raft/replication.ts';
+import { becomeLeader } from '#simulation/protocols/raft/server.ts';
+import { situationOf } from '#study/drills/drill-of.ts';
 import { testFamily } from '../family-laws.ts';
 import { rightTexts } from '../guessers.ts';
 import { raftServer } from '../raft-server.ts';

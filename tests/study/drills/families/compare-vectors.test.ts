@@ -1,4 +1,4 @@
-import { compareVectors } from '#drills/families/compare-vectors.ts';
+import { compareVectors } from '#study/drills/families/compare-vectors.ts';
 import { testFamily } from '../family-laws.ts';
 
 /** Every single change that a vector stands for. */

@@ -1,5 +1,5 @@
-import { countTheCharges } from '#drills/families/count-the-charges.ts';
-import { requestResponse, server } from '#protocols/request-response/protocol.ts';
+import { countTheCharges } from '#study/drills/families/count-the-charges.ts';
+import { requestResponse, server } from '#simulation/protocols/request-response/protocol.ts';
 import { testFamily } from '../family-laws.ts';
 import { loneNode } from '../lone-node.ts';
 

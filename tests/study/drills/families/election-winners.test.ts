@@ -1,5 +1,5 @@
-import { electionWinners } from '#drills/families/election-winners.ts';
-import { receiveRequestVote, receiveVote, startElection } from '#protocols/raft/election.ts';
+import { electionWinners } from '#study/drills/families/election-winners.ts';
+import { receiveRequestVote, receiveVote, startElection } from '#simulation/protocols/raft/election.ts';
 import { testFamily } from '../family-laws.ts';
 import { raftServer } from '../raft-server.ts';
 

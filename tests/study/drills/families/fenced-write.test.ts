@@ -1,5 +1,5 @@
-import { fencedWrite } from '#drills/families/fenced-write.ts';
-import { leaseLock, store } from '#protocols/lease-lock/protocol.ts';
+import { fencedWrite } from '#study/drills/families/fenced-write.ts';
+import { leaseLock, store } from '#simulation/protocols/lease-lock/protocol.ts';
 import { testFamily } from '../family-laws.ts';
 import { loneNode } from '../lone-node.ts';
 

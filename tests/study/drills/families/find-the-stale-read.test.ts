@@ -1,5 +1,5 @@
-import { findTheStaleRead } from '#drills/families/find-the-stale-read.ts';
-import { serverName } from '#drills/server-name.ts';
+import { findTheStaleRead } from '#study/drills/families/find-the-stale-read.ts';
+import { serverName } from '#study/drills/server-name.ts';
 import { testFamily } from '../family-laws.ts';
 import { groupsOf } from '../groups.ts';
 

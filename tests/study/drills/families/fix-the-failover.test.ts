@@ -1,4 +1,4 @@
-import { fixTheFailover } from '#drills/families/fix-the-failover.ts';
+import { fixTheFailover } from '#study/drills/families/fix-the-failover.ts';
 import { changeSolver, postgresHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-laws.ts';
 

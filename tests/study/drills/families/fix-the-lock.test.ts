@@ -1,4 +1,4 @@
-import { fixTheLock } from '#drills/families/fix-the-lock.ts';
+import { fixTheLock } from '#study/drills/families/fix-the-lock.ts';
 import { changeSolver, lockHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-laws.ts';
 

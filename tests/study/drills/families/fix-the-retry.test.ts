@@ -1,4 +1,4 @@
-import { fixTheRetry } from '#drills/families/fix-the-retry.ts';
+import { fixTheRetry } from '#study/drills/families/fix-the-retry.ts';
 import { changeSolver, retryHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-laws.ts';
 

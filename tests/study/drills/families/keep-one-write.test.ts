@@ -1,7 +1,7 @@
-import { keepOneWrite } from '#drills/families/keep-one-write.ts';
-import { lastWriterWins, type LastWriterWins } from '#protocols/last-writer-wins/protocol.ts';
-import { register } from '#simulator/checkers/specs.ts';
-import type { MessageOf } from '#simulator/protocol.ts';
+import { keepOneWrite } from '#study/drills/families/keep-one-write.ts';
+import { lastWriterWins, type LastWriterWins } from '#simulation/protocols/last-writer-wins/protocol.ts';
+import { register } from '#simulation/simulator/checkers/specs.ts';
+import type { MessageOf } from '#simulation/simulator/protocol.ts';
 import { testFamily } from '../family-laws.ts';
 import { loneNode } from '../lone-node.ts';
 

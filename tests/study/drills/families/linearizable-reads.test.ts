@@ -1,6 +1,6 @@
-import { linearizableReads } from '#drills/families/linearizable-reads.ts';
-import { linearizable } from '#simulator/checkers/linearizable.ts';
-import { register } from '#simulator/checkers/specs.ts';
+import { linearizableReads } from '#study/drills/families/linearizable-reads.ts';
+import { linearizable } from '#simulation/simulator/checkers/linearizable.ts';
+import { register } from '#simulation/simulator/checkers/specs.ts';
 import { testFamily } from '../family-laws.ts';
 
 // A read is to blame if the history is linearizable without it.

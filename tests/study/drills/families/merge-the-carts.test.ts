@@ -1,6 +1,6 @@
-import { mergeTheCarts } from '#drills/families/merge-the-carts.ts';
+import { mergeTheCarts } from '#study/drills/families/merge-the-carts.ts';
 import { expect } from 'vitest';
-import { orSet, valueOf } from '#protocols/or-set/protocol.ts';
+import { orSet, valueOf } from '#simulation/protocols/or-set/protocol.ts';
 import { testFamily } from '../family-laws.ts';
 
 const { empty, update, merge } = orSet();

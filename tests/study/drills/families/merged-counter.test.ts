@@ -1,4 +1,4 @@
-import { mergedCounter } from '#drills/families/merged-counter.ts';
+import { mergedCounter } from '#study/drills/families/merged-counter.ts';
 import { testFamily } from '../family-laws.ts';
 
 // Every like or sale gets a name, and the copies pass on all the names that they know.

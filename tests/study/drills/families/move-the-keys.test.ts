@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { moveTheKeys } from '#drills/families/move-the-keys.ts';
+import { moveTheKeys } from '#study/drills/families/move-the-keys.ts';
 import { testFamily } from '../family-laws.ts';
 
 /** Walks round the ring one place at a time. */

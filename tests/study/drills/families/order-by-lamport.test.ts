@@ -1,11 +1,11 @@
-import { orderByLamport } from '#drills/families/order-by-lamport.ts';
+import { orderByLamport } from '#study/drills/families/order-by-lamport.ts';
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { levels } from '#assessment/drill-head.ts';
-import { situationOf } from '#drills/drill-of.ts';
-import { serverName } from '#drills/server-name.ts';
-import { clocks, type Clocks } from '#protocols/clocks/protocol.ts';
-import type { MessageOf } from '#simulator/protocol.ts';
+import { levels } from '#study/assessment/drill-head.ts';
+import { situationOf } from '#study/drills/drill-of.ts';
+import { serverName } from '#study/drills/server-name.ts';
+import { clocks, type Clocks } from '#simulation/protocols/clocks/protocol.ts';
+import type { MessageOf } from '#simulation/simulator/protocol.ts';
 import { testFamily } from '../family-laws.ts';
 import { loneNode } from '../lone-node.ts';
 

@@ -1,6 +1,6 @@
-import { paxosValue } from '#drills/families/paxos-value.ts';
-import type { PaxosVolatile } from '#protocols/paxos/messages.ts';
-import { paxos } from '#protocols/paxos/protocol.ts';
+import { paxosValue } from '#study/drills/families/paxos-value.ts';
+import type { PaxosVolatile } from '#simulation/protocols/paxos/messages.ts';
+import { paxos } from '#simulation/protocols/paxos/protocol.ts';
 import { testFamily } from '../family-laws.ts';
 
 const { newDisk, step } = paxos();

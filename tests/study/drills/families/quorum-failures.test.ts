@@ -1,5 +1,5 @@
-import { quorumFailures } from '#drills/families/quorum-failures.ts';
-import { isQuorum } from '#protocols/raft/server.ts';
+import { quorumFailures } from '#study/drills/families/quorum-failures.ts';
+import { isQuorum } from '#simulation/protocols/raft/server.ts';
 import { testFamily } from '../family-laws.ts';
 
 testFamily(quorumFailures, ({ clusters, losesZone, asksForSurvivor }) =>

@@ -1,6 +1,6 @@
-import { quorumLatency } from '#drills/families/quorum-latency.ts';
-import { appendRequest, receiveAppendEntriesReply } from '#protocols/raft/replication.ts';
-import { becomeLeader } from '#protocols/raft/server.ts';
+import { quorumLatency } from '#study/drills/families/quorum-latency.ts';
+import { appendRequest, receiveAppendEntriesReply } from '#simulation/protocols/raft/replication.ts';
+import { becomeLeader } from '#simulation/protocols/raft/server.ts';
 import { testFamily } from '../family-laws.ts';
 import { raftServer } from '../raft-server.ts';
 

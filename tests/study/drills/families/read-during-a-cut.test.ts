@@ -1,4 +1,4 @@
-import { readDuringACut } from '#drills/families/read-during-a-cut.ts';
+import { readDuringACut } from '#study/drills/families/read-during-a-cut.ts';
 import { testFamily } from '../family-laws.ts';
 import { groupsOf } from '../groups.ts';
 

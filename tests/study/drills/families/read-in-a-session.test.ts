@@ -1,5 +1,5 @@
-import { readInASession } from '#drills/families/read-in-a-session.ts';
-import { sessionViolations, type SessionEvent } from '#simulator/checkers/sessions.ts';
+import { readInASession } from '#study/drills/families/read-in-a-session.ts';
+import { sessionViolations, type SessionEvent } from '#simulation/simulator/checkers/sessions.ts';
 import { testFamily } from '../family-laws.ts';
 
 const guarantees = { write: 'readYourWrites', read: 'monotonicReads' };

@@ -1,5 +1,5 @@
-import { reconcileThePods } from '#drills/families/reconcile-the-pods.ts';
-import { cacheNode, controller, replicaSet } from '#protocols/kubernetes-replica-set/protocol.ts';
+import { reconcileThePods } from '#study/drills/families/reconcile-the-pods.ts';
+import { cacheNode, controller, replicaSet } from '#simulation/protocols/kubernetes-replica-set/protocol.ts';
 import { testFamily } from '../family-laws.ts';
 import { loneNode } from '../lone-node.ts';
 

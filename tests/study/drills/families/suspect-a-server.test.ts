@@ -1,6 +1,6 @@
 import { listed } from '#base/listed.ts';
-import { suspectAServer } from '#drills/families/suspect-a-server.ts';
-import { heartbeats } from '#protocols/heartbeats/protocol.ts';
+import { suspectAServer } from '#study/drills/families/suspect-a-server.ts';
+import { heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
 import { testFamily } from '../family-laws.ts';
 import { loneNode } from '../lone-node.ts';
 

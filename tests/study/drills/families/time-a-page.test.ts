@@ -1,4 +1,4 @@
-import { timeAPage } from '#drills/families/time-a-page.ts';
+import { timeAPage } from '#study/drills/families/time-a-page.ts';
 import { testFamily } from '../family-laws.ts';
 
 // Lets the page run, one millisecond at a time.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tuneTheQuorums } from '#drills/families/tune-the-quorums.ts';
+import { tuneTheQuorums } from '#study/drills/families/tune-the-quorums.ts';
 import { changeSolver, cassandraHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-laws.ts';
 import { rightTexts } from '../guessers.ts';

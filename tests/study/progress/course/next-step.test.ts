@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { moduleState } from '#progress/course/module-state.ts';
-import { nextStep } from '#progress/course/next-step.ts';
-import type { CheckRow, SectionRow } from '#progress/projections/rows.ts';
+import { moduleState } from '#study/progress/course/module-state.ts';
+import { nextStep } from '#study/progress/course/next-step.ts';
+import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { standingFrom } from '#tests/support/standing.ts';
 
 const moduleOf = (id: string, sections: readonly string[], change: Partial<ModuleSummary> = {}): ModuleSummary => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { outageAnswered, outageFinished, outageOfWeek } from '#progress/course/outages.ts';
-import type { PromptRow } from '#progress/projections/rows.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import { outageAnswered, outageFinished, outageOfWeek } from '#study/progress/course/outages.ts';
+import type { PromptRow } from '#study/progress/projections/rows.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 
 const incidents = ['fog', 'ice', 'tide'].map((id) => ({ id, title: id, summary: id, section: 'quay', module: '9.1' }));
 const monday = studyDayOf({ at: Date.UTC(2026, 2, 2, 12), offset: 0 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { REPAIR_ROUND } from '#content/puzzles/repair.ts';
-import { puzzleProgress } from '#progress/course/puzzle-progress.ts';
+import { puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 test('a solved puzzle stays solved when it gains an optional round', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { deckNameOf, suggestedNameOf } from '#progress/decks/deck-naming.ts';
+import { deckNameOf, suggestedNameOf } from '#study/progress/decks/deck-naming.ts';
 
 const unnamed = (file: string) => ({ id: file, label: `${file}, 2026-03-01 09:30`, names: [] });
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { EventOf, WritingEdit } from '#progress/log/event.ts';
-import { choiceOf, editOf } from '#progress/writing/writing-edits.ts';
-import { afterTextsWritten } from '#progress/projections/writing-projection.ts';
-import { blankWriting, needsChoice, textOf, type WritingRow } from '#progress/writing/writing.ts';
+import type { EventOf, WritingEdit } from '#study/progress/log/event.ts';
+import { choiceOf, editOf } from '#study/progress/writing/writing-edits.ts';
+import { afterTextsWritten } from '#study/progress/projections/writing-projection.ts';
+import { blankWriting, needsChoice, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
 
 const FORMATTED = `A **lock** ![](image:${'a'.repeat(32)})`;
 let versions = 0;

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { LogEvent } from '#progress/log/event.ts';
-import { isSameData, mergeLogs } from '#progress/log/merge.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { isSameData, mergeLogs } from '#study/progress/log/merge.ts';
 import { histories } from '#tests/support/histories.ts';
 
 const logs = histories.map(({ logs: [one = [], other = [], third = []] }) => [one, other, third] as const);

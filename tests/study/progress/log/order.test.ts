@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { EventHead, LogEvent } from '#progress/log/event.ts';
-import { correctionsIn, eventId, inOrder, latestTick, parseEventId, tickAfter } from '#progress/log/order.ts';
+import type { EventHead, LogEvent } from '#study/progress/log/event.ts';
+import { correctionsIn, eventId, inOrder, latestTick, parseEventId, tickAfter } from '#study/progress/log/order.ts';
 import { arrivals, eventsAfter, histories } from '#tests/support/histories.ts';
 
 const DAY_MS = 86_400_000;

@@ -1,12 +1,12 @@
 /** Each law is about one more event, after a log from two devices that has merges, undone grades and wrong clocks. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { levelWords } from '#features/memory/memory-words.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import { conceptLevels, isRecallLow, strengths, type ConceptLevel } from '#progress/memory/concept-level.ts';
-import { DAY_MS, studyDayOf } from '#scheduling/study-day.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { readCollection } from '#services/study/read-collection.ts';
+import { levelWords } from '#view/features/memory/memory-words.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { conceptLevels, isRecallLow, strengths, type ConceptLevel } from '#study/progress/memory/concept-level.ts';
+import { DAY_MS, studyDayOf } from '#study/scheduling/study-day.ts';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { readCollection } from '#device/services/study/read-collection.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

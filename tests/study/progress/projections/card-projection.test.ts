@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { EventBody, LogEvent } from '#progress/log/event.ts';
-import { replayHistory } from '#progress/memory/replay-history.ts';
-import type { CardRow } from '#progress/projections/rows.ts';
-import { dueDay, memoryDigest } from '#scheduling/card-schedule.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import type { Grade } from '#scheduling/memory.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
+import { replayHistory } from '#study/progress/memory/replay-history.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import { dueDay, memoryDigest } from '#study/scheduling/card-schedule.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 import { cardRow, eventAfter, eventsAfter, gradeOf, histories } from '#tests/support/histories.ts';
 
 const DAY_MS = 86_400_000;

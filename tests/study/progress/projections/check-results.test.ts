@@ -1,11 +1,11 @@
 /** Several tabs and devices finish the same attempt at a check, each without knowing of the others. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checkResult, PASS_RIGHT } from '#assessment/check-result.ts';
-import type { EventBody, LogEvent } from '#progress/log/event.ts';
-import { replay } from '#progress/projections/replay.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
+import { checkResult, PASS_RIGHT } from '#study/assessment/check-result.ts';
+import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
 import { eventAfter } from '#tests/support/histories.ts';
 
 const items = Array.from({ length: 10 }, (_, index) => `q${index}`);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { type EventBody, type LogEvent } from '#progress/log/event.ts';
-import { defaultSettings } from '#progress/log/settings.ts';
-import { unfitReason } from '#progress/log/limits.ts';
-import { replay } from '#progress/projections/replay.ts';
-import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
+import { type EventBody, type LogEvent } from '#study/progress/log/event.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
+import { unfitReason } from '#study/progress/log/limits.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
 import { eventAfter, gradeOf } from '#tests/support/histories.ts';
 
 const NOON_MS = Date.UTC(2026, 2, 1, 12);

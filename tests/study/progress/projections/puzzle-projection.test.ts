@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { EventBody, LogEvent } from '#progress/log/event.ts';
-import { replay } from '#progress/projections/replay.ts';
-import type { CardRow, PuzzleRow } from '#progress/projections/rows.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
+import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
+import { replay } from '#study/progress/projections/replay.ts';
+import type { CardRow, PuzzleRow } from '#study/progress/projections/rows.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
 import { eventAfter, gradeOf } from '#tests/support/histories.ts';
 
 const NOON_MS = Date.UTC(2026, 2, 1, 12);

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
-import { replay, replayInSlices, replaySubject } from '#progress/projections/replay.ts';
-import { partsOf, subjectsOf } from '#progress/projections/subjects.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { grades } from '#scheduling/memory.ts';
-import { correctionsIn, inOrder } from '#progress/log/order.ts';
+import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
+import { replay, replayInSlices, replaySubject } from '#study/progress/projections/replay.ts';
+import { partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
+import { fsrs } from '#study/scheduling/fsrs.ts';
+import { grades } from '#study/scheduling/memory.ts';
+import { correctionsIn, inOrder } from '#study/progress/log/order.ts';
 import { arrivals, eventAfter, gradeOf, histories } from '#tests/support/histories.ts';
 
 const rowsOf = (events: readonly LogEvent[]) => replay(events, fsrs);

@@ -1,12 +1,12 @@
 /** Typed text is never dropped: it goes only when somebody who had it in front of them changes or deletes it. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { EventBody, LogEvent } from '#progress/log/event.ts';
-import { inOrder } from '#progress/log/order.ts';
-import { isKnown } from '#progress/projections/subjects.ts';
-import { choiceOf, deletionOf, editOf } from '#progress/writing/writing-edits.ts';
-import { isPresent, needsChoice, rivalsOf, textOf, writingKinds } from '#progress/writing/writing.ts';
-import type { Texts, WritingKind, WritingRow } from '#progress/writing/writing.ts';
+import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
+import { inOrder } from '#study/progress/log/order.ts';
+import { isKnown } from '#study/progress/projections/subjects.ts';
+import { choiceOf, deletionOf, editOf } from '#study/progress/writing/writing-edits.ts';
+import { isPresent, needsChoice, rivalsOf, textOf, writingKinds } from '#study/progress/writing/writing.ts';
+import type { Texts, WritingKind, WritingRow } from '#study/progress/writing/writing.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { devicesWith } from '#tests/support/writing-devices.ts';
 

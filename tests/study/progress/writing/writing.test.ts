@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { unfitReason } from '#progress/log/limits.ts';
-import { isKnown } from '#progress/projections/subjects.ts';
-import { deletionOf, editOf, revivalOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { isDeletionDisputed, isPresent, needsChoice, textsOf } from '#progress/writing/writing.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { unfitReason } from '#study/progress/log/limits.ts';
+import { isKnown } from '#study/progress/projections/subjects.ts';
+import { deletionOf, editOf, revivalOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { isDeletionDisputed, isPresent, needsChoice, textsOf } from '#study/progress/writing/writing.ts';
 import { eventAfter } from '#tests/support/histories.ts';
 import { devicesWith, START_MS } from '#tests/support/writing-devices.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { backupErrorWords, mergeWords, dateAndTimeWords } from '#features/backup/backup-words.ts';
-import type { BackupError } from '#services/backup/backup-service.ts';
+import { backupErrorWords, mergeWords, dateAndTimeWords } from '#view/features/backup/backup-words.ts';
+import type { BackupError } from '#device/services/backup/backup-service.ts';
 
 test('the report of a restore distinguishes new entries, known ones and missing ones', () => {
   const report = { added: 0, alreadyInLog: 0, ofUnknownKind: 0, addedIds: [], leftOut: [], missing: 0 };

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { EmptiedNotice } from '#features/backup/emptied-notice.tsx';
-import { createBackupService } from '#services/backup/log-backup.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { EmptiedNotice } from '#view/features/backup/emptied-notice.tsx';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 import { backupOfOtherDevice } from '#tests/support/other-device.ts';
 import { valueOf } from '#tests/support/stores.ts';

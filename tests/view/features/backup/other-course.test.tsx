@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { settingsScreen } from '#screens/settings/settings-screen.tsx';
-import { todayScreen } from '#screens/today/today-screen.tsx';
-import { createBackupService } from '#services/backup/log-backup.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
+import { todayScreen } from '#view/screens/today/today-screen.tsx';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';

@@ -2,8 +2,8 @@
 import { render, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import type { AnswerFigure } from '#content/questions/card.ts';
-import { CardFace } from '#features/cards/card-face.tsx';
-import { ServicesContext } from '#services/services.ts';
+import { CardFace } from '#view/features/cards/card-face.tsx';
+import { ServicesContext } from '#device/services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
@@ -32,7 +32,7 @@ function show(hasFigure: boolean, cardFigures = content.cardFigures) {
 test('a figure is loaded during the question, and appears only with the answer, with its meaning in words', async () => {
   const { loads, container, reveal } = show(true);
   await waitFor(() => expect(loads.count).toBe(1));
-  await import('#figures/pictures/answer-figure.tsx');
+  await import('#view/figures/pictures/answer-figure.tsx');
   expect(container.querySelector('svg')).toBeNull();
   reveal();
   expect((await screen.findByRole('img', { name: figure.meaning })).textContent).toBe('ferryharbourcall');

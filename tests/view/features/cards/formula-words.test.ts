@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formulaWords } from '#features/cards/formula-words.ts';
+import { formulaWords } from '#view/features/cards/formula-words.ts';
 
 test.each([
   ['2f+1', '2 f plus 1'],

@@ -2,8 +2,8 @@
 import { fireEvent, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { QuestionMenu } from '#features/cards/question-menu.tsx';
-import { cardTextOf } from '#progress/decks/own-card-fields.ts';
+import { QuestionMenu } from '#view/features/cards/question-menu.tsx';
+import { cardTextOf } from '#study/progress/decks/own-card-fields.ts';
 import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { RecallButtons } from '#features/cards/recall-buttons.tsx';
+import { RecallButtons } from '#view/features/cards/recall-buttons.tsx';
 
 function pressing(keys: string, isShown: boolean): readonly string[] {
   const done: string[] = [];

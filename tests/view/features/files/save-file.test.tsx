@@ -2,20 +2,20 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import type { VNode } from 'preact';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { ErrorScreen } from '#app/error-screen.tsx';
-import { ReportForm } from '#features/cards/report-form.tsx';
-import { KeepCodeButtons } from '#features/sync/keep-code.tsx';
-import { designReviewScreen } from '#screens/design-review/design-review-screen.tsx';
-import { settingsScreen } from '#screens/settings/settings-screen.tsx';
-import { notesScreen } from '#screens/you/notes-screen.tsx';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import { isDismissed } from '#services/device/dismissals.ts';
+import { ErrorScreen } from '#view/app/error-screen.tsx';
+import { ReportForm } from '#view/features/cards/report-form.tsx';
+import { KeepCodeButtons } from '#view/features/sync/keep-code.tsx';
+import { designReviewScreen } from '#view/screens/design-review/design-review-screen.tsx';
+import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
+import { notesScreen } from '#view/screens/you/notes-screen.tsx';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import { isDismissed } from '#device/services/device/dismissals.ts';
 import { fakeServices, renderScreen, renderWith, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fakeShareSheet, INSTALLED_IPHONE } from '#tests/support/fake-share-sheet.ts';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { keyOf } from '#tests/support/sync/syncing-device.ts';
-import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
+import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 
 let services: FakeServices;
 beforeEach(async () => {

@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { arrangeParts } from '#assessment/arrange-parts.ts';
-import { mark } from '#assessment/mark.ts';
+import { arrangeParts } from '#study/assessment/arrange-parts.ts';
+import { mark } from '#study/assessment/mark.ts';
 import type { Grid, Item } from '#content/questions/item.ts';
 import type { Picture } from '#content/figures/picture.ts';
-import { AskedItem } from '#features/item/asked-item.tsx';
-import { type AnswerDraft, draftOf, emptyDraft } from '#features/item/draft.ts';
+import { AskedItem } from '#view/features/item/asked-item.tsx';
+import { type AnswerDraft, draftOf, emptyDraft } from '#view/features/item/draft.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { rightTexts } from '#tests/study/drills/guessers.ts';
 import { responseTo } from '#tests/support/responses.ts';

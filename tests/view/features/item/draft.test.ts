@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { draftOf, emptyDraft } from '#features/item/draft.ts';
-import { responseOf } from '#features/item/kinds.ts';
+import { draftOf, emptyDraft } from '#view/features/item/draft.ts';
+import { responseOf } from '#view/features/item/kinds.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { responseTo } from '#tests/support/responses.ts';
 

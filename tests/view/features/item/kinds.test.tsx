@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { arrangeParts } from '#assessment/arrange-parts.ts';
+import { arrangeParts } from '#study/assessment/arrange-parts.ts';
 import type { Item } from '#content/questions/item.ts';
-import { draftOf, emptyDraft } from '#features/item/draft.ts';
-import { drawnKindOf } from '#features/item/kinds.ts';
+import { draftOf, emptyDraft } from '#view/features/item/draft.ts';
+import { drawnKindOf } from '#view/features/item/kinds.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { responseTo } from '#tests/support/responses.ts';
 

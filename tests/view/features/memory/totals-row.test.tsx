@@ -1,6 +1,6 @@
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
-import { TotalsRow } from '#features/memory/totals-row.tsx';
+import { TotalsRow } from '#view/features/memory/totals-row.tsx';
 
 const wordsFor = (sections: number, puzzles: number, outages: number) =>
   renderToString(<TotalsRow totals={{ sections, puzzles, outages }} />)

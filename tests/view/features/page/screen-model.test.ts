@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, test, vi } from 'vitest';
-import { keepLoading } from '#features/page/screen-model.ts';
+import { keepLoading } from '#view/features/page/screen-model.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
 const HOUR_MS = 3_600_000;

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { act, render, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { moduleScreen } from '#screens/module/module-screen.tsx';
-import { OnPaper } from '#features/print/on-paper.tsx';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
-import { youScreen } from '#screens/you/you-screen.tsx';
+import { moduleScreen } from '#view/screens/module/module-screen.tsx';
+import { OnPaper } from '#view/features/print/on-paper.tsx';
+import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
+import { youScreen } from '#view/screens/you/you-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { append } from '#tests/support/studying.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Source } from '#content/reference/source.ts';
-import { citedOrder } from '#features/reading/cited-order.ts';
+import { citedOrder } from '#view/features/reading/cited-order.ts';
 
 const source = (id: string): Source => ({
   id,

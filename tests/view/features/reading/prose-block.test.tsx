@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { ProseBlock } from '#features/reading/prose-block.tsx';
+import { ProseBlock } from '#view/features/reading/prose-block.tsx';
 
 const crowded = ['Short', 'A dead node is noticed within a second or two', 'A slow node is often taken for a dead one'];
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { defaultSettings } from '#progress/log/settings.ts';
-import { foldLine, reminderCalendar } from '#features/reminder/reminder-calendar.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
+import { foldLine, reminderCalendar } from '#view/features/reminder/reminder-calendar.ts';
 
 const reminder = {
   day: 20_779,

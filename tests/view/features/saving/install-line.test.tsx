@@ -2,8 +2,8 @@
 import { signal } from '@preact/signals';
 import { cleanup, fireEvent, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
-import { InstallLine } from '#features/saving/install-line.tsx';
-import { InstallSteps } from '#features/saving/install-steps.tsx';
+import { InstallLine } from '#view/features/saving/install-line.tsx';
+import { InstallSteps } from '#view/features/saving/install-steps.tsx';
 import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 
 test.each([

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
-import { createWriteQueue } from '#features/saving/write-queue.ts';
-import type { StorageError } from '#services/study/progress-service.ts';
+import { createWriteQueue } from '#view/features/saving/write-queue.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { problemWords } from '#features/sync/problem-words.ts';
-import type { SyncNetwork } from '#sync/http.ts';
-import { openRemote } from '#sync/open-remote.ts';
+import { problemWords } from '#view/features/sync/problem-words.ts';
+import type { SyncNetwork } from '#device/sync/http.ts';
+import { openRemote } from '#device/sync/open-remote.ts';
 import { errorOf } from '#tests/support/stores.ts';
 
 /** A bucket whose 403 has no CORS headers, as a browser sees it. No request leaves the process. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dateWords, dayWords, isoDateWords } from '#features/words/date-words.ts';
+import { dateWords, dayWords, isoDateWords } from '#view/features/words/date-words.ts';
 
 const dayOf = (year: number, month: number, day: number) => Date.UTC(year, month - 1, day) / 86_400_000;
 const today = dayOf(2026, 11, 22);

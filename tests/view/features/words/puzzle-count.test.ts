@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { formatPuzzleCount } from '#features/words/puzzle-count.ts';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
+import { formatPuzzleCount } from '#view/features/words/puzzle-count.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 /** The puzzles x and y are extras. */

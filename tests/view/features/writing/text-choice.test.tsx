@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { TextChoice } from '#features/writing/text-choice.tsx';
-import { applyEdit } from '#progress/writing/writing-edits.ts';
-import { blankWriting } from '#progress/writing/writing.ts';
+import { TextChoice } from '#view/features/writing/text-choice.tsx';
+import { applyEdit } from '#study/progress/writing/writing-edits.ts';
+import { blankWriting } from '#study/progress/writing/writing.ts';
 import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 
 test.each([

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { createWritingModel } from '#features/writing/writing-model.ts';
-import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { isPresent, needsChoice, rivalsOf, textsOf } from '#progress/writing/writing.ts';
-import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
+import { createWritingModel } from '#view/features/writing/writing-model.ts';
+import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { isPresent, needsChoice, rivalsOf, textsOf } from '#study/progress/writing/writing.ts';
+import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 

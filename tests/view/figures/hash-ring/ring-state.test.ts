@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { allServers, KEY_COUNT, pointsOf, type Rule } from '#figures/hash-ring/placement.ts';
-import { changeWords, placeKeys, startingRing, toggleServer } from '#figures/hash-ring/ring-state.ts';
+import { allServers, KEY_COUNT, pointsOf, type Rule } from '#view/figures/hash-ring/placement.ts';
+import { changeWords, placeKeys, startingRing, toggleServer } from '#view/figures/hash-ring/ring-state.ts';
 
 const blockWith = (prefix: string) =>
   ({ kind: 'hash-ring', id: 'ring', title: 'Ring', keyPrefix: `${prefix}:`, serverPrefix: prefix }) as const;

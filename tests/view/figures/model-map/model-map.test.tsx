@@ -4,9 +4,9 @@ import { afterEach, expect, test } from 'vitest';
 import { renderToString } from 'preact-render-to-string';
 import { layersOf } from '#content/reference/model-order.ts';
 import type { Model, ModelsBlock } from '#content/reference/models.ts';
-import { judgedBy } from '#figures/model-map/model-history.ts';
-import { ModelMap } from '#figures/model-map/model-map.tsx';
-import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
+import { judgedBy } from '#view/figures/model-map/model-history.ts';
+import { ModelMap } from '#view/figures/model-map/model-map.tsx';
+import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 
 afterEach(() => {
   cleanup();

@@ -5,10 +5,10 @@ import { rulesOf } from '#content/actions/actions.ts';
 import { hasKind } from '#content/figures/picture-changes.ts';
 import type { Picture } from '#content/figures/picture.ts';
 import { openingPicture, statesOfPicture } from '#content/lessons/step-pictures.ts';
-import { collisionsIn } from '#figures/pictures/collisions.ts';
-import { type Drawable, fittingWidthPx, isTable, layOut, NARROW_PX } from '#figures/pictures/lay-out.ts';
-import { USUAL_PX } from '#figures/pictures/sketch.ts';
-import { layOutTable } from '#figures/pictures/table-layout.ts';
+import { collisionsIn } from '#view/figures/pictures/collisions.ts';
+import { type Drawable, fittingWidthPx, isTable, layOut, NARROW_PX } from '#view/figures/pictures/lay-out.ts';
+import { USUAL_PX } from '#view/figures/pictures/sketch.ts';
+import { layOutTable } from '#view/figures/pictures/table-layout.ts';
 import { pinnedCourse } from '#tests/support/pinned-course.ts';
 
 const pictures = allSections(pinnedCourse()).flatMap(({ value: { id, steps = [] } }) =>

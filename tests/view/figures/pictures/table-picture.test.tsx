@@ -2,7 +2,7 @@
 import { render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import type { Picture } from '#content/figures/picture.ts';
-import { PictureView } from '#figures/pictures/picture-view.tsx';
+import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 
 /** The texts that a screen reader finds, each of which takes one press. */
 function piecesIn(node: Node): readonly string[] {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { boardMoves } from '#puzzles/board-moves.ts';
-import type { Game } from '#puzzles/game.ts';
+import { boardMoves } from '#simulation/puzzles/board-moves.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
 
 /** A game of which only the moves and their sentences matter. */
 const gameOf = (sentences: readonly string[]): Game =>

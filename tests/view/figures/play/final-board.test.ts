@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { finalBoard } from '#figures/play/final-board.ts';
-import { marksOn } from '#figures/play/marks.ts';
-import { nodeSentences, nodeView } from '#figures/board/node-view.ts';
+import { finalBoard } from '#view/figures/play/final-board.ts';
+import { marksOn } from '#view/figures/play/marks.ts';
+import { nodeSentences, nodeView } from '#view/figures/board/node-view.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { startOf } from '#puzzles/start.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 
 async function played(system: PuzzleSystem, start: string[]) {

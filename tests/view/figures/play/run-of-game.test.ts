@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Run } from '#content/figures/figure.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { runOfGame } from '#figures/play/run-of-game.ts';
+import { runOfGame } from '#view/figures/play/run-of-game.ts';
 import { playSaid } from '#tests/simulation/puzzles/game-of-shop.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 

@@ -5,15 +5,15 @@ import { gameFor } from '#authoring/loaded-protocols.ts';
 import { compiledContent } from '#build/compiled-content.ts';
 import type { ModuleContent } from '#content/compiled.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import { replayOf, standingAfter, stepBoard, stepPlay, type StepPlay } from '#figures/play/step-play.ts';
-import { nodeSentences, nodeView } from '#figures/board/node-view.ts';
-import { targetsOn } from '#figures/stage/target-words.ts';
-import type { MovePath } from '#puzzles/play.ts';
-import { settingOfStep, stepStory } from '#figures/timeline/step-story.ts';
-import { actionButtons } from '#figures/timeline/action-buttons.ts';
-import { slotted } from '#figures/timeline/slots.ts';
-import { trayButtons } from '#figures/timeline/tray-buttons.ts';
+import { lastMoveWords } from '#view/figures/play/last-move-words.ts';
+import { replayOf, standingAfter, stepBoard, stepPlay, type StepPlay } from '#view/figures/play/step-play.ts';
+import { nodeSentences, nodeView } from '#view/figures/board/node-view.ts';
+import { targetsOn } from '#view/figures/stage/target-words.ts';
+import type { MovePath } from '#simulation/puzzles/play.ts';
+import { settingOfStep, stepStory } from '#view/figures/timeline/step-story.ts';
+import { actionButtons } from '#view/figures/timeline/action-buttons.ts';
+import { slotted } from '#view/figures/timeline/slots.ts';
+import { trayButtons } from '#view/figures/timeline/tray-buttons.ts';
 
 const boards = compiledContent(join(import.meta.dirname, '../../../..'))
   .files.flatMap(({ name, json }) => (name.startsWith('module-') ? (JSON.parse(json) as ModuleContent).sections : []))

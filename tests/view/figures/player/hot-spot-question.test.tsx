@@ -2,7 +2,7 @@
 import { fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { plainText } from '#content/text/markup.ts';
-import { HotSpotList, HotSpotRun } from '#figures/player/hot-spot-question.tsx';
+import { HotSpotList, HotSpotRun } from '#view/figures/player/hot-spot-question.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 
 const run = { nodes: sampleFigure.nodes, events: sampleFigure.events };

@@ -3,10 +3,10 @@ import { act, cleanup, fireEvent, render, screen, within } from '@testing-librar
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Figure } from '#content/figures/figure.ts';
 import { repeatedSteps } from '#content/figures/second-run.ts';
-import { RunDialog } from '#figures/player/run-dialog.tsx';
-import { RunFigure } from '#figures/player/run-figure.tsx';
+import { RunDialog } from '#view/figures/player/run-dialog.tsx';
+import { RunFigure } from '#view/figures/player/run-figure.tsx';
 import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 
 beforeEach(() => {

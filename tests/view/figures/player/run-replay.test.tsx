@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RunReplay } from '#figures/player/run-replay.tsx';
+import { RunReplay } from '#view/figures/player/run-replay.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));

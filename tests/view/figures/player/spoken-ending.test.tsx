@@ -3,8 +3,8 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import type { ComponentChild } from 'preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RunReplay } from '#figures/player/run-replay.tsx';
-import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
+import { RunReplay } from '#view/figures/player/run-replay.tsx';
+import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 
 beforeEach(() => {

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { render, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { StepList } from '#figures/player/step-list.tsx';
+import { StepList } from '#view/figures/player/step-list.tsx';
 
 test('a long list of steps is complete after a moment, and one more step appears at once', async () => {
   const steps = Array.from({ length: 300 }, (_, index) => `Beat ${index}.`);

@@ -2,10 +2,10 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { figureClaims } from '#authoring/prove/figure-claims.ts';
-import { ProofPanel } from '#figures/proof/proof-panel.tsx';
-import type { SearchOutcome } from '#services/simulation/search-service.ts';
-import { ServicesContext } from '#services/services.ts';
-import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
+import { ProofPanel } from '#view/figures/proof/proof-panel.tsx';
+import type { SearchOutcome } from '#device/services/simulation/search-service.ts';
+import { ServicesContext } from '#device/services/services.ts';
+import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 
 beforeEach(() => announce(''));

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Simulation } from '#content/simulations/simulation.ts';
-import { simulate } from '#figures/runs/simulate.ts';
-import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { raftEntry } from '#protocols/raft/entry.ts';
-import { requestResponseEntry } from '#protocols/request-response/entry.ts';
+import { simulate } from '#view/figures/runs/simulate.ts';
+import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
+import { raftEntry } from '#simulation/protocols/raft/entry.ts';
+import { requestResponseEntry } from '#simulation/protocols/request-response/entry.ts';
 
 const entry = requestResponseEntry as CatalogEntry;
 const chargedOnce = [

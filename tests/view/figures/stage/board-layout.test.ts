@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { bendOf, seatsIn } from '#figures/stage/board-layout.ts';
-import { distanceFromLine, RIM } from '#figures/stage/places.ts';
-import type { BoardNode } from '#simulator/board.ts';
+import { bendOf, seatsIn } from '#view/figures/stage/board-layout.ts';
+import { distanceFromLine, RIM } from '#view/figures/stage/places.ts';
+import type { BoardNode } from '#simulation/simulator/board.ts';
 
 const nodes = Array.from('ABCDEFGH', (name): BoardNode => ({
   name,

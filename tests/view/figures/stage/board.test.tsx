@@ -2,15 +2,15 @@
 import { cleanup, createEvent, fireEvent, render, screen, within } from '@testing-library/preact';
 import { useMemo, useState } from 'preact/hooks';
 import { expect, test, vi } from 'vitest';
-import { beginPlay, makeMove } from '#puzzles/play.ts';
-import { boardMoves } from '#puzzles/board-moves.ts';
-import { boardOfReplay } from '#figures/play/board-of-replay.ts';
-import { Board } from '#figures/stage/board.tsx';
-import { sceneryOf, sceneryOfGame } from '#figures/stage/scenery.ts';
+import { beginPlay, makeMove } from '#simulation/puzzles/play.ts';
+import { boardMoves } from '#simulation/puzzles/board-moves.ts';
+import { boardOfReplay } from '#view/figures/play/board-of-replay.ts';
+import { Board } from '#view/figures/stage/board.tsx';
+import { sceneryOf, sceneryOfGame } from '#view/figures/stage/scenery.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { latencyMapGame } from '#puzzles/games/latency-map-game.ts';
-import { lastState } from '#simulator/replay.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
+import { latencyMapGame } from '#simulation/puzzles/games/latency-map-game.ts';
+import { lastState } from '#simulation/simulator/replay.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { gameOfShop } from '#tests/simulation/puzzles/game-of-shop.ts';
 
 /** Shows a customer and a shop that can be played with. */

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { seatsIn } from '#figures/stage/board-layout.ts';
-import { placeChips, type ChipPlan } from '#figures/stage/chip-places.ts';
-import { chipsOf } from '#figures/board/chips.ts';
-import { machineRows } from '#figures/stage/machine-rows.ts';
-import { overlap, TARGET, targetOf, type StageBox } from '#figures/stage/places.ts';
-import { FOLD } from '#figures/stage/use-controls.ts';
-import type { BoardMessage, BoardNode, BoardState } from '#simulator/board.ts';
+import { seatsIn } from '#view/figures/stage/board-layout.ts';
+import { placeChips, type ChipPlan } from '#view/figures/stage/chip-places.ts';
+import { chipsOf } from '#view/figures/board/chips.ts';
+import { machineRows } from '#view/figures/stage/machine-rows.ts';
+import { overlap, TARGET, targetOf, type StageBox } from '#view/figures/stage/places.ts';
+import { FOLD } from '#view/figures/stage/use-controls.ts';
+import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 
 const nodesOf = (count: number): BoardNode[] =>
   Array.from('ABCDEFGH'.slice(0, count), (name) => ({ name, status: 'up', role: null, troubles: [], summary: {} }));

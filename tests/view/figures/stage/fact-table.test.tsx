@@ -4,14 +4,14 @@ import { expect, test, vi } from 'vitest';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import { solutionOf } from '#authoring/prove/step-moves.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { boardOfReplay } from '#figures/play/board-of-replay.ts';
-import { boardMoves } from '#puzzles/board-moves.ts';
-import { stepPlay } from '#figures/play/step-play.ts';
-import { Board } from '#figures/stage/board.tsx';
-import { sceneryOfGame, type Scenery } from '#figures/stage/scenery.ts';
-import { settingOfStep } from '#figures/timeline/step-story.ts';
-import { startOf } from '#puzzles/start.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import { boardOfReplay } from '#view/figures/play/board-of-replay.ts';
+import { boardMoves } from '#simulation/puzzles/board-moves.ts';
+import { stepPlay } from '#view/figures/play/step-play.ts';
+import { Board } from '#view/figures/stage/board.tsx';
+import { sceneryOfGame, type Scenery } from '#view/figures/stage/scenery.ts';
+import { settingOfStep } from '#view/figures/timeline/step-story.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 
 /** A has accepted x in ballot 1, and C has just begun ballot 3. */
 const overtaking: AskOf<'move'> = {

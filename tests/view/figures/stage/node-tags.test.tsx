@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { Board } from '#figures/stage/board.tsx';
-import { sceneryOf } from '#figures/stage/scenery.ts';
-import { initialWorld } from '#simulator/apply.ts';
-import type { Cell } from '#simulator/node-summary.ts';
-import type { Protocol } from '#simulator/protocol.ts';
-import { boardOf, type BoardState } from '#simulator/board.ts';
-import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
+import { Board } from '#view/figures/stage/board.tsx';
+import { sceneryOf } from '#view/figures/stage/scenery.ts';
+import { initialWorld } from '#simulation/simulator/apply.ts';
+import type { Cell } from '#simulation/simulator/node-summary.ts';
+import type { Protocol } from '#simulation/simulator/protocol.ts';
+import { boardOf, type BoardState } from '#simulation/simulator/board.ts';
+import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 
 interface Durable {
   readonly votedFor: string;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { BoardMove } from '#puzzles/board-moves.ts';
-import type { Chip } from '#figures/board/chips.ts';
-import { recentChips } from '#figures/stage/recent-chips.ts';
+import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import type { Chip } from '#view/figures/board/chips.ts';
+import { recentChips } from '#view/figures/stage/recent-chips.ts';
 
 /** The key of each chip is its age. */
 const chipsAged = (...ages: number[]): Chip[] =>

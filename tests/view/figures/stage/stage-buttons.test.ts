@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
-import { gridFor, onGrid, SHARED } from '#figures/stage/stage-buttons.ts';
-import { slotted } from '#figures/timeline/slots.ts';
+import { gridFor, onGrid, SHARED } from '#view/figures/stage/stage-buttons.ts';
+import { slotted } from '#view/figures/timeline/slots.ts';
 
 test('every button gets a place of its own, however the moves are spread over the nodes', () => {
   const random = randomFrom(1);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { timersLeft } from '#figures/timeline/budgets.ts';
+import { timersLeft } from '#view/figures/timeline/budgets.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 
 test.each([

@@ -3,12 +3,12 @@ import { runSimulation } from '#authoring/parse/run-simulation.ts';
 import { withSimulatedRuns } from '#authoring/parse/simulated-runs.ts';
 import type { Run } from '#content/figures/figure.ts';
 import type { HistoryOperation } from '#content/reference/models.ts';
-import { runOfHistory } from '#figures/model-map/model-history.ts';
-import { collisionsIn } from '#figures/pictures/collisions.ts';
-import type { StoryLayout } from '#figures/timeline/lay-out-story.ts';
-import { playbackOf } from '#figures/timeline/playback.ts';
-import { storyOfRun } from '#figures/timeline/story-of-run.ts';
-import { runOfRecord } from '#figures/transcript/run-of-record.ts';
+import { runOfHistory } from '#view/figures/model-map/model-history.ts';
+import { collisionsIn } from '#view/figures/pictures/collisions.ts';
+import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
+import { playbackOf } from '#view/figures/timeline/playback.ts';
+import { storyOfRun } from '#view/figures/timeline/story-of-run.ts';
+import { runOfRecord } from '#view/figures/transcript/run-of-record.ts';
 import { pinnedCourse, pinnedJson } from '#tests/support/pinned-course.ts';
 
 export interface NamedRun {

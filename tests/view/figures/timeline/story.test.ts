@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { layOutStory } from '#figures/timeline/lay-out-story.ts';
-import { storySentences, turningPointsOf } from '#figures/timeline/story-words.ts';
-import type { Story } from '#figures/timeline/story.ts';
+import { layOutStory } from '#view/figures/timeline/lay-out-story.ts';
+import { storySentences, turningPointsOf } from '#view/figures/timeline/story-words.ts';
+import type { Story } from '#view/figures/timeline/story.ts';
 import { endingRun, rounds } from './course-runs.ts';
 
 const endingOf = (id: string, isEdited = true): Story => endingRun(id, isEdited).story;

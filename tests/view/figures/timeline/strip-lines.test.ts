@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { stripLines } from '#figures/timeline/strip-lines.ts';
-import type { BoardNode } from '#simulator/board.ts';
+import { stripLines } from '#view/figures/timeline/strip-lines.ts';
+import type { BoardNode } from '#simulation/simulator/board.ts';
 
 const follower: BoardNode = {
   name: 'B',

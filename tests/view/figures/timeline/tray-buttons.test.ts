@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { trayButtons } from '#figures/timeline/tray-buttons.ts';
-import { boardMoves } from '#puzzles/board-moves.ts';
+import { trayButtons } from '#view/figures/timeline/tray-buttons.ts';
+import { boardMoves } from '#simulation/puzzles/board-moves.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 
 test.each([

@@ -2,15 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import type { Point } from '#content/figures/drawing.ts';
 import type { SceneNote } from '#content/figures/scene.ts';
-import { collisionsIn } from '#figures/pictures/collisions.ts';
-import { widthOf } from '#figures/pictures/sketch.ts';
-import { decidingFacts } from '#figures/timeline/deciding-facts.ts';
-import { layOutStory } from '#figures/timeline/lay-out-story.ts';
-import { storySentences } from '#figures/timeline/story-words.ts';
-import type { Story, StoryEvent } from '#figures/timeline/story.ts';
-import { startOf } from '#puzzles/start.ts';
-import { roundTelling } from '#screens/puzzles/telling.ts';
-import { pillWidth } from '#ui/drawing/geometry.ts';
+import { collisionsIn } from '#view/figures/pictures/collisions.ts';
+import { widthOf } from '#view/figures/pictures/sketch.ts';
+import { decidingFacts } from '#view/figures/timeline/deciding-facts.ts';
+import { layOutStory } from '#view/figures/timeline/lay-out-story.ts';
+import { storySentences } from '#view/figures/timeline/story-words.ts';
+import type { Story, StoryEvent } from '#view/figures/timeline/story.ts';
+import { startOf } from '#simulation/puzzles/start.ts';
+import { roundTelling } from '#view/screens/puzzles/telling.ts';
+import { pillWidth } from '#view/ui/drawing/geometry.ts';
 import { courseRuns, roundOf, runOf, type Run } from './course-runs.ts';
 
 const runs = courseRuns();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RecordedMessage } from '#content/figures/record.ts';
-import { runOfRecord } from '#figures/transcript/run-of-record.ts';
+import { runOfRecord } from '#view/figures/transcript/run-of-record.ts';
 import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
 
 const steps = soundRecord().steps;

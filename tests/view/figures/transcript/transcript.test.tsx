@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { Transcript } from '#figures/transcript/transcript.tsx';
-import { TryIt } from '#figures/transcript/try-it.tsx';
+import { Transcript } from '#view/figures/transcript/transcript.tsx';
+import { TryIt } from '#view/figures/transcript/try-it.tsx';
 import { soundRecord } from '#tests/authoring/fixture.ts';
 
 afterEach(() => {

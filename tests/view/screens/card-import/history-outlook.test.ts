@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { defaultSettings } from '#progress/log/settings.ts';
-import { outlookWords } from '#screens/card-import/history-outlook.ts';
-import type { PlannedSchedule } from '#services/cards/import-plan.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
+import { outlookWords } from '#view/screens/card-import/history-outlook.ts';
+import type { PlannedSchedule } from '#device/services/cards/import-plan.ts';
 
 test.each([
   [22, /22 cards are due now\.$/],

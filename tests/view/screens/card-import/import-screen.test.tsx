@@ -2,10 +2,10 @@
 import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
-import { importScreen } from '#screens/card-import/import-screen.tsx';
-import { importDecks } from '#screens/cards/named-decks.ts';
-import { exportCards } from '#services/cards/card-export.ts';
-import { readCardList } from '#services/cards/card-list.ts';
+import { importScreen } from '#view/screens/card-import/import-screen.tsx';
+import { importDecks } from '#view/screens/cards/named-decks.ts';
+import { exportCards } from '#device/services/cards/card-export.ts';
+import { readCardList } from '#device/services/cards/card-list.ts';
 import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Remark } from '#card-files/remark.ts';
-import { lossWords, rankOf } from '#screens/card-import/import-words.ts';
-import type { ImportSource } from '#services/cards/import-source.ts';
+import type { Remark } from '#study/card-files/remark.ts';
+import { lossWords, rankOf } from '#view/screens/card-import/import-words.ts';
+import type { ImportSource } from '#device/services/cards/import-source.ts';
 
 const remarkOf = (kind: Remark['kind'], media: string[] = []): Remark => ({
   row: { number: 1, line: 0, cells: [] },

@@ -1,14 +1,14 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { deckNamed } from '#progress/decks/deck-naming.ts';
-import { textsWritten } from '#progress/writing/writing-edits.ts';
-import { cardsScreen } from '#screens/cards/cards-screen.tsx';
-import { reviewScreen } from '#screens/review/review-screen.tsx';
-import { filterCards, noFilter } from '#services/cards/card-filter.ts';
-import { readCardList } from '#services/cards/card-list.ts';
-import { countDecks, importDeck } from '#services/cards/decks.ts';
-import { readFilteredReview } from '#services/cards/read-filtered-review.ts';
+import { deckNamed } from '#study/progress/decks/deck-naming.ts';
+import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { cardsScreen } from '#view/screens/cards/cards-screen.tsx';
+import { reviewScreen } from '#view/screens/review/review-screen.tsx';
+import { filterCards, noFilter } from '#device/services/cards/card-filter.ts';
+import { readCardList } from '#device/services/cards/card-list.ts';
+import { countDecks, importDeck } from '#device/services/cards/decks.ts';
+import { readFilteredReview } from '#device/services/cards/read-filtered-review.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';

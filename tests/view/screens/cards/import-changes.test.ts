@@ -1,14 +1,14 @@
 /** The rows of imports, also of those that older releases have only left a label of. */
 import { expect, test } from 'vitest';
-import { textsWritten } from '#progress/writing/writing-edits.ts';
-import { cardsOf, removalOf, renamingOf, splitOf } from '#screens/cards/import-changes.ts';
-import { importDecks } from '#screens/cards/named-decks.ts';
-import { readCardList } from '#services/cards/card-list.ts';
-import { readEditedKeys } from '#services/cards/edited-texts.ts';
+import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { cardsOf, removalOf, renamingOf, splitOf } from '#view/screens/cards/import-changes.ts';
+import { importDecks } from '#view/screens/cards/named-decks.ts';
+import { readCardList } from '#device/services/cards/card-list.ts';
+import { readEditedKeys } from '#device/services/cards/edited-texts.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { cardLines, deleteCard, editCard, importCards, incoming } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import type { EventBody } from '#progress/log/event.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
 
 const write = ({ progress, clock }: FakeServices, events: readonly EventBody[]) =>
   valueOf(progress.append(events, clock.now()));

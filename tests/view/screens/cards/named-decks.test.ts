@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { PASTED } from '#progress/decks/imports.ts';
-import { removalOf, renamingOf } from '#screens/cards/import-changes.ts';
-import { importDecks } from '#screens/cards/named-decks.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import { readCardList } from '#services/cards/card-list.ts';
+import { PASTED } from '#study/progress/decks/imports.ts';
+import { removalOf, renamingOf } from '#view/screens/cards/import-changes.ts';
+import { importDecks } from '#view/screens/cards/named-decks.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import { readCardList } from '#device/services/cards/card-list.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';

@@ -1,14 +1,14 @@
 /** What the checks of the real course ask, over many attempts of which each follows the one before. */
 import { describe, expect, test } from 'vitest';
-import { itemsOnMainSteps } from '#assessment/main-items.ts';
-import { sectionOfItem } from '#assessment/mixed-draw.ts';
-import { openingOf } from '#assessment/openings.ts';
+import { itemsOnMainSteps } from '#study/assessment/main-items.ts';
+import { sectionOfItem } from '#study/assessment/mixed-draw.ts';
+import { openingOf } from '#study/assessment/openings.ts';
 import type { CheckBank, ConceptPages, ModuleContent } from '#content/compiled.ts';
 import type { ItemHead } from '#content/questions/item.ts';
-import { drillHead, parseDrillId } from '#assessment/drill-head.ts';
-import { drillOf } from '#drills/drill-of.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
-import { headOf, startAttempt } from '#assessment/check-attempt.ts';
+import { drillHead, parseDrillId } from '#study/assessment/drill-head.ts';
+import { drillOf } from '#study/drills/drill-of.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
+import { headOf, startAttempt } from '#study/assessment/check-attempt.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { wholeQuestion } from '#content/questions/question-words.ts';
 import { pinnedFiles } from '#tests/support/pinned-course.ts';

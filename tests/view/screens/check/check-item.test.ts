@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { CheckAnswer } from '#assessment/check-attempt.ts';
-import { linearizableReads } from '#drills/families/linearizable-reads.ts';
-import type { CheckRow } from '#progress/projections/rows.ts';
-import { answeredItem } from '#screens/check/check-item.ts';
+import type { CheckAnswer } from '#study/assessment/check-attempt.ts';
+import { linearizableReads } from '#study/drills/families/linearizable-reads.ts';
+import type { CheckRow } from '#study/progress/projections/rows.ts';
+import { answeredItem } from '#view/screens/check/check-item.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 
 test('an answer from when a drill had hot spots still opens', () => {

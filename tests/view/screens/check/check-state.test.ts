@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { draftOf } from '#features/item/draft.ts';
+import { draftOf } from '#view/features/item/draft.ts';
 import {
   answerItem,
   askNext,
@@ -10,7 +10,7 @@ import {
   unloadedCheck,
   type CheckChange,
   type CheckState,
-} from '#screens/check/check-state.ts';
+} from '#view/screens/check/check-state.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { responseTo } from '#tests/support/responses.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Confidence } from '#assessment/response.ts';
-import { resultWords } from '#screens/check/result-words.ts';
+import type { Confidence } from '#study/assessment/response.ts';
+import { resultWords } from '#view/screens/check/result-words.ts';
 
 const miss = (confidence: Confidence = 'sure') => ({ confidence, isRight: false });
 const hit = (confidence: Confidence = 'sure') => ({ confidence, isRight: true });

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { conceptsScreen } from '#screens/concepts/concepts-screen.tsx';
+import { conceptsScreen } from '#view/screens/concepts/concepts-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { append, grade } from '#tests/support/studying.ts';
 

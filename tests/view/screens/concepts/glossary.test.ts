@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Concept } from '#content/reference/concept.ts';
-import { byLetter, matching } from '#screens/concepts/glossary.ts';
+import { byLetter, matching } from '#view/screens/concepts/glossary.ts';
 
 const concept = (name: string, more: Partial<Concept> = {}): Concept => ({
   id: name.toLowerCase(),

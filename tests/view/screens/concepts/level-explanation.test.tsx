@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { cardsOfConcept } from '#planner/cards-of-concept.ts';
-import { conceptLevels } from '#progress/memory/concept-level.ts';
-import { LevelExplanation } from '#screens/concepts/level-explanation.tsx';
+import { cardsOfConcept } from '#study/planner/cards-of-concept.ts';
+import { conceptLevels } from '#study/progress/memory/concept-level.ts';
+import { LevelExplanation } from '#view/screens/concepts/level-explanation.tsx';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';

@@ -2,9 +2,9 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
-import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { isPresent, textsOf } from '#progress/writing/writing.ts';
-import { designReviewScreen } from '#screens/design-review/design-review-screen.tsx';
+import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { isPresent, textsOf } from '#study/progress/writing/writing.ts';
+import { designReviewScreen } from '#view/screens/design-review/design-review-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';

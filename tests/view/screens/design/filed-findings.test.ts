@@ -1,14 +1,14 @@
 /** What the real models and their prose say about a set-up, in the words that a review keeps. */
 import { expect, test } from 'vitest';
 import type { DesignPage } from '#content/compiled.ts';
-import { alternativesFor } from '#design/alternatives.ts';
-import { answersFor } from '#design/answers.ts';
-import { combinationsFor } from '#design/combinations.ts';
-import type { FaultKind } from '#design/faults.ts';
-import type { SettingValues } from '#design/model.ts';
-import { completeSettings } from '#design/settings.ts';
-import { filedSetUpOf } from '#screens/design/filed-findings.ts';
-import type { Design } from '#screens/design/load-design.ts';
+import { alternativesFor } from '#simulation/design/alternatives.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import { combinationsFor } from '#simulation/design/combinations.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import { filedSetUpOf } from '#view/screens/design/filed-findings.ts';
+import type { Design } from '#view/screens/design/load-design.ts';
 import { models, proseOf } from '../../../simulation/design/set-ups.ts';
 
 function filed(id: string, wanted: SettingValues = {}, ruledOut: FaultKind[] = []) {

@@ -1,16 +1,16 @@
 import { render } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import type { DesignPage } from '#content/compiled.ts';
-import type { DesignAnswer, Finding } from '#design/answers.ts';
-import type { FaultKind } from '#design/faults.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
-import { findingOfQuery, findingPath, namedFinding } from '#design/paths.ts';
-import { answerHeadline, causeWords, countLabel, findingVerdict } from '#screens/design/finding-words.ts';
-import { gainWords, setbackWords } from '#screens/design/alternative-words.ts';
-import { withCodeOnly } from '#screens/design/with-code-only.ts';
-import { fixedSetting } from '#design/settings.ts';
-import { basisWords } from '#screens/design/model-notes.tsx';
-import { RecordLink } from '#screens/design/record-link.tsx';
+import type { DesignAnswer, Finding } from '#simulation/design/answers.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
+import { findingOfQuery, findingPath, namedFinding } from '#simulation/design/paths.ts';
+import { answerHeadline, causeWords, countLabel, findingVerdict } from '#view/screens/design/finding-words.ts';
+import { gainWords, setbackWords } from '#view/screens/design/alternative-words.ts';
+import { withCodeOnly } from '#view/screens/design/with-code-only.ts';
+import { fixedSetting } from '#simulation/design/settings.ts';
+import { basisWords } from '#view/screens/design/model-notes.tsx';
+import { RecordLink } from '#view/screens/design/record-link.tsx';
 
 const board = { nodes: [], messages: [] };
 const found = (...faults: FaultKind[]): Finding => ({

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { DesignPage } from '#content/compiled.ts';
 import type { Change } from '#content/simulations/design.ts';
-import { alternativesFor } from '#design/alternatives.ts';
-import { answersFor, type FindingId } from '#design/answers.ts';
-import { combinationsFor } from '#design/combinations.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
-import { completeSettings } from '#design/settings.ts';
-import { noAlternativeWords } from '#screens/design/no-alternative-words.ts';
+import { alternativesFor } from '#simulation/design/alternatives.ts';
+import { answersFor, type FindingId } from '#simulation/design/answers.ts';
+import { combinationsFor } from '#simulation/design/combinations.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import { noAlternativeWords } from '#view/screens/design/no-alternative-words.ts';
 import { listedModel } from '../../../simulation/design/listed-model.ts';
 
 const outage: FindingId = { question: 'outage', scope: 'servers' };

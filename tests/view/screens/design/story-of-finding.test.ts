@@ -1,16 +1,16 @@
 /** Compares what the timeline draws with the states of every design model, in found runs and in random ones. */
 import { describe, expect, test } from 'vitest';
 import { hashText, randomFrom } from '#base/random.ts';
-import { answerWithin, findingOf, type Finding } from '#design/answers.ts';
-import { createHarmFinder } from '#design/harm-finder.ts';
-import type { AnyHarmSearch, DesignModel } from '#design/model.ts';
-import { ACKNOWLEDGED } from '#design/step-events.ts';
-import { phrasesOn } from '#figures/play/marks.ts';
-import { canvasWidth } from '#figures/timeline/lane-names.tsx';
-import { layOutStory, type StoryLayout } from '#figures/timeline/lay-out-story.ts';
-import type { Story, StoryEvent } from '#figures/timeline/story.ts';
-import { storyOfFinding } from '#screens/design/story-of-finding.ts';
-import type { BoardNode } from '#simulator/board.ts';
+import { answerWithin, findingOf, type Finding } from '#simulation/design/answers.ts';
+import { createHarmFinder } from '#simulation/design/harm-finder.ts';
+import type { AnyHarmSearch, DesignModel } from '#simulation/design/model.ts';
+import { ACKNOWLEDGED } from '#simulation/design/step-events.ts';
+import { phrasesOn } from '#view/figures/play/marks.ts';
+import { canvasWidth } from '#view/figures/timeline/lane-names.tsx';
+import { layOutStory, type StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
+import type { Story, StoryEvent } from '#view/figures/timeline/story.ts';
+import { storyOfFinding } from '#view/screens/design/story-of-finding.ts';
+import type { BoardNode } from '#simulation/simulator/board.ts';
 import { models, sampledSettings } from '#tests/simulation/design/set-ups.ts';
 import { collisionsOf } from '#tests/view/figures/timeline/fixed-runs.ts';
 

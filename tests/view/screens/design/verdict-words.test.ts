@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { DesignPage } from '#content/compiled.ts';
 import type { Assumption } from '#content/simulations/design.ts';
-import { answersFor } from '#design/answers.ts';
-import type { SettingValues, SetUp } from '#design/model.ts';
-import { completeSettings } from '#design/settings.ts';
-import { redisModel } from '#design/models/redis/model.ts';
-import { SEARCH_SCOPE } from '#screens/design/finding-words.ts';
-import { verdictDetails, verdictSummary, verdictWords, type VerdictWords } from '#screens/design/verdict-words.ts';
+import { answersFor } from '#simulation/design/answers.ts';
+import type { SettingValues, SetUp } from '#simulation/design/model.ts';
+import { completeSettings } from '#simulation/design/settings.ts';
+import { redisModel } from '#simulation/design/models/redis/model.ts';
+import { SEARCH_SCOPE } from '#view/screens/design/finding-words.ts';
+import { verdictDetails, verdictSummary, verdictWords, type VerdictWords } from '#view/screens/design/verdict-words.ts';
 import { listedModel } from '../../../simulation/design/listed-model.ts';
 
 interface Case {

@@ -1,12 +1,12 @@
 /** The same settings and the same interventions at the same positions always give the same run. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { LabModel } from '#screens/lab/lab-model.ts';
-import { nodeMoves, splitting } from '#lab/lab-moves.ts';
-import { createLabRun } from '#lab/lab-run.ts';
-import { firstSettings, type LabSettings } from '#lab/settings.ts';
-import { moves } from '#simulator/moves.ts';
-import { isCut } from '#simulator/world.ts';
+import type { LabModel } from '#view/screens/lab/lab-model.ts';
+import { nodeMoves, splitting } from '#simulation/lab/lab-moves.ts';
+import { createLabRun } from '#simulation/lab/lab-run.ts';
+import { firstSettings, type LabSettings } from '#simulation/lab/settings.ts';
+import { moves } from '#simulation/simulator/moves.ts';
+import { isCut } from '#simulation/simulator/world.ts';
 import { modelOf, openedElsewhere, positionOf, progressOf, setUpOf, whatIf } from './open-lab.ts';
 
 const always = () => true;

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { labScreen } from '#screens/lab/lab-screen.tsx';
-import { settingsIn } from '#screens/lab/settings-link.ts';
-import { linkText } from '#lab/settings-text.ts';
-import { firstSettings } from '#lab/settings.ts';
+import { labScreen } from '#view/screens/lab/lab-screen.tsx';
+import { settingsIn } from '#view/screens/lab/settings-link.ts';
+import { linkText } from '#simulation/lab/settings-text.ts';
+import { firstSettings } from '#simulation/lab/settings.ts';
 import { arriveAt } from '#tests/support/arrive-at.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

@@ -2,11 +2,11 @@
 /** Figures and puzzles have links that open their run in the lab. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { labLink, labLinkOfPuzzle } from '#figures/player/lab-link.ts';
-import { simulate } from '#figures/runs/simulate.ts';
-import { catalog } from '#protocols/catalog.ts';
-import { labScreen } from '#screens/lab/lab-screen.tsx';
-import { settingsIn } from '#screens/lab/settings-link.ts';
+import { labLink, labLinkOfPuzzle } from '#view/figures/player/lab-link.ts';
+import { simulate } from '#view/figures/runs/simulate.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { labScreen } from '#view/screens/lab/lab-screen.tsx';
+import { settingsIn } from '#view/screens/lab/settings-link.ts';
 import { arriveAt } from '#tests/support/arrive-at.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 

@@ -2,8 +2,8 @@
 import { act, render, screen } from '@testing-library/preact';
 import { createRef } from 'preact';
 import { expect, test } from 'vitest';
-import { Narration, narrationOf } from '#screens/lab/narration.tsx';
-import { LiveRegion } from '#ui/layout/live-region.tsx';
+import { Narration, narrationOf } from '#view/screens/lab/narration.tsx';
+import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { modelOf, progressOf } from './open-lab.ts';
 
 test('a broken rule is read out with its event, also while the run plays on', async () => {

@@ -1,14 +1,14 @@
 /** Opens the lab without a screen, on this device and on another one. */
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import { catalog } from '#protocols/catalog.ts';
-import { createLabModel, type LabModel } from '#screens/lab/lab-model.ts';
-import type { RunProgress } from '#screens/lab/lab-state.ts';
-import type { LabRun } from '#lab/lab-run.ts';
-import { labSetUp, type LabSetUp } from '#lab/lab-set-up.ts';
-import { settingsIn } from '#screens/lab/settings-link.ts';
-import { linkText } from '#lab/settings-text.ts';
-import type { LabSettings } from '#lab/settings.ts';
-import { canonicalJson } from '#simulator/digest.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { createLabModel, type LabModel } from '#view/screens/lab/lab-model.ts';
+import type { RunProgress } from '#view/screens/lab/lab-state.ts';
+import type { LabRun } from '#simulation/lab/lab-run.ts';
+import { labSetUp, type LabSetUp } from '#simulation/lab/lab-set-up.ts';
+import { settingsIn } from '#view/screens/lab/settings-link.ts';
+import { linkText } from '#simulation/lab/settings-text.ts';
+import type { LabSettings } from '#simulation/lab/settings.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
 
 /** The cluster that the lab makes from these settings. */
 export async function setUpOf(settings: LabSettings): Promise<LabSetUp> {

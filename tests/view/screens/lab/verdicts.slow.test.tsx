@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
-import type { LabModel } from '#screens/lab/lab-model.ts';
-import type { LabSettings } from '#lab/settings.ts';
-import { VerdictPart } from '#screens/lab/verdict-part.tsx';
+import type { LabModel } from '#view/screens/lab/lab-model.ts';
+import type { LabSettings } from '#simulation/lab/settings.ts';
+import { VerdictPart } from '#view/screens/lab/verdict-part.tsx';
 import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
-import { searching, type SearchQuestion } from '#workers/protocol-search.ts';
-import { catalog } from '#protocols/catalog.ts';
+import { searching, type SearchQuestion } from '#device/workers/protocol-search.ts';
+import { catalog } from '#simulation/protocols/catalog.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { modelOf, positionOf, progressOf, setUpOf } from './open-lab.ts';
 

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { act, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { learnScreen } from '#screens/learn/learn-screen.tsx';
-import { ContentUnavailable } from '#services/content/content-service.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
+import { ContentUnavailable } from '#device/services/content/content-service.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { readPart } from '#screens/lesson/lesson-moves.ts';
-import { unloadedLesson } from '#screens/lesson/lesson-state.ts';
-import { restoreVisit, visitOf } from '#screens/lesson/lesson-visit.ts';
-import { removeAllVisits } from '#services/device/visits.ts';
+import { readPart } from '#view/screens/lesson/lesson-moves.ts';
+import { unloadedLesson } from '#view/screens/lesson/lesson-state.ts';
+import { restoreVisit, visitOf } from '#view/screens/lesson/lesson-visit.ts';
+import { removeAllVisits } from '#device/services/device/visits.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { Dial } from '#screens/lesson/step/dial.tsx';
+import { Dial } from '#view/screens/lesson/step/dial.tsx';
 
 test.each([
   [['0 retries', '1 retry', '2 retries'], '2 retries'],

@@ -1,14 +1,14 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { PrintedSection } from '#features/print/printed-reading.tsx';
+import { PrintedSection } from '#view/features/print/printed-reading.tsx';
 import type { Fixture } from '#tests/authoring/fixture.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
 import { append } from '#tests/support/studying.ts';
-import { findablesOf } from '#text-search/findable.ts';
+import { findablesOf } from '#study/text-search/findable.ts';
 import { atStep, gradeCards, logOf, openAnew } from './reader.ts';
 
 /** Three main steps, followed by a question, a statement, a dial and a question in one's own words. */

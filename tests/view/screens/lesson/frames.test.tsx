@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { render, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { PrintedSection } from '#features/print/printed-reading.tsx';
-import { loadParagraph } from '#features/reading/load-paragraph.ts';
+import { PrintedSection } from '#view/features/print/printed-reading.tsx';
+import { loadParagraph } from '#view/features/reading/load-paragraph.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { findablesOf } from '#text-search/findable.ts';
+import { findablesOf } from '#study/text-search/findable.ts';
 import { openAnew } from './reader.ts';
 
 const drawing = (meaning: string) => ({ meaning, nodes: [{ id: 'ferry', at: [80, 50] as [number, number] }] });

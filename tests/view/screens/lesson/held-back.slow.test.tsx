@@ -7,10 +7,10 @@ import type { DeeperContent, ModuleContent } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
 import { proseOf } from '#content/lessons/minutes.ts';
 import { blocksOfLesson, isArticle } from '#content/lessons/lesson.ts';
-import { createLessonModel } from '#screens/lesson/lesson-model.ts';
-import { Article } from '#screens/lesson/article/article.tsx';
-import { StepView } from '#screens/lesson/step/step-view.tsx';
-import { ServicesContext } from '#services/services.ts';
+import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
+import { Article } from '#view/screens/lesson/article/article.tsx';
+import { StepView } from '#view/screens/lesson/step/step-view.tsx';
+import { ServicesContext } from '#device/services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
 const course = parsedCourse(join(import.meta.dirname, '../../../..'));

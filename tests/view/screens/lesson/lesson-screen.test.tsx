@@ -2,9 +2,9 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { ModelsBlock } from '#content/reference/models.ts';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import { gradeOf } from '#screens/lesson/lesson-answers.ts';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { gradeOf } from '#view/screens/lesson/lesson-answers.ts';
+import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

@@ -2,10 +2,10 @@
 /** An answer, Show answer and Next save the place, and nothing else does. */
 import { cleanup, screen } from '@testing-library/preact';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { createLessonModel } from '#screens/lesson/lesson-model.ts';
-import { savedPlace } from '#screens/lesson/lesson-places.ts';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
-import { removeAllVisits } from '#services/device/visits.ts';
+import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
+import { savedPlace } from '#view/screens/lesson/lesson-places.ts';
+import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
+import { removeAllVisits } from '#device/services/device/visits.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { catalog } from '#protocols/catalog.ts';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
+import { catalog } from '#simulation/protocols/catalog.ts';
+import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { askIn, inSteps, stepsFixture } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

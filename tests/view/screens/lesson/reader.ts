@@ -1,8 +1,8 @@
 /** Reads a section of the fixture as a learner would. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect } from 'vitest';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';

@@ -2,8 +2,8 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { RecordedRun } from '#content/figures/record.ts';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
-import { ContentUnavailable } from '#services/content/content-service.ts';
+import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
+import { ContentUnavailable } from '#device/services/content/content-service.ts';
 import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

@@ -1,17 +1,17 @@
 // @vitest-environment happy-dom
 import { screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { Note } from '#features/notes/note.ts';
-import { loadParagraph } from '#features/reading/load-paragraph.ts';
-import { moduleState } from '#progress/course/module-state.ts';
-import { createCheckModel } from '#screens/check/check-model.ts';
-import { notesOn } from '#screens/lesson/bookmarks.tsx';
+import type { Note } from '#view/features/notes/note.ts';
+import { loadParagraph } from '#view/features/reading/load-paragraph.ts';
+import { moduleState } from '#study/progress/course/module-state.ts';
+import { createCheckModel } from '#view/screens/check/check-model.ts';
+import { notesOn } from '#view/screens/lesson/bookmarks.tsx';
 import { inTwoHalves } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { readStanding } from '#services/study/read-standing.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
 import { append } from '#tests/support/studying.ts';
 import { atStep, finish, gradeCards, logOf, openAnew, sectionIsSaved } from './reader.ts';
 

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { PrintedSection } from '#features/print/printed-reading.tsx';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
+import { PrintedSection } from '#view/features/print/printed-reading.tsx';
+import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 

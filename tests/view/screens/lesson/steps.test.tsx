@@ -1,16 +1,16 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { notesIn } from '#features/notes/note.ts';
-import { PrintedSection } from '#features/print/printed-reading.tsx';
-import { loadParagraph } from '#features/reading/load-paragraph.ts';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
+import { notesIn } from '#view/features/notes/note.ts';
+import { PrintedSection } from '#view/features/print/printed-reading.tsx';
+import { loadParagraph } from '#view/features/reading/load-paragraph.ts';
+import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { askIn, inSteps } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { findablesOf } from '#text-search/findable.ts';
+import { findablesOf } from '#study/text-search/findable.ts';
 import { finish, unfold } from './reader.ts';
 
 const content = fixtureContent(inSteps);

@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { PrintedSection } from '#features/print/printed-reading.tsx';
-import { checkScreen } from '#screens/check/check-screen.tsx';
-import { createLessonModel } from '#screens/lesson/lesson-model.ts';
-import { stepsToRepeat } from '#screens/lesson/lesson-moves.ts';
-import { summaryScreen } from '#screens/lesson/summary-screen.tsx';
-import { moduleScreen } from '#screens/module/module-screen.tsx';
-import { revisionScreen } from '#screens/module/revision-screen.tsx';
+import { PrintedSection } from '#view/features/print/printed-reading.tsx';
+import { checkScreen } from '#view/screens/check/check-screen.tsx';
+import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
+import { stepsToRepeat } from '#view/screens/lesson/lesson-moves.ts';
+import { summaryScreen } from '#view/screens/lesson/summary-screen.tsx';
+import { moduleScreen } from '#view/screens/module/module-screen.tsx';
+import { revisionScreen } from '#view/screens/module/revision-screen.tsx';
 import { soundPuzzle } from '#tests/authoring/fixture.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -16,7 +16,7 @@ import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append } from '#tests/support/studying.ts';
-import { findablesOf } from '#text-search/findable.ts';
+import { findablesOf } from '#study/text-search/findable.ts';
 import { atStep, finish, follow, openAnew, unfold } from './reader.ts';
 
 const content = fixtureContent((fixture) => {

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { act, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { moduleScreen } from '#screens/module/module-screen.tsx';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { moduleScreen } from '#view/screens/module/module-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';

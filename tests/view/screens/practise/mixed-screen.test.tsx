@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { mixedScreen } from '#screens/practise/mixed-screen.tsx';
-import { ContentUnavailable } from '#services/content/content-service.ts';
+import { mixedScreen } from '#view/screens/practise/mixed-screen.tsx';
+import { ContentUnavailable } from '#device/services/content/content-service.ts';
 import { addTwin, deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

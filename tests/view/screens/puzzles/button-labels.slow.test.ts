@@ -1,23 +1,23 @@
 /** Reads the board in every position that is at most as many taps from a round's opening as its solution. */
 import { expect, test } from 'vitest';
-import { chipsOf } from '#figures/board/chips.ts';
-import { stageButtons } from '#figures/stage/stage-buttons.ts';
-import { actionButtons } from '#figures/timeline/action-buttons.ts';
-import type { Telling } from '#figures/timeline/deciding-facts.ts';
-import { ALL_FAULTS } from '#figures/timeline/faults.ts';
-import type { BoardButton, Offer } from '#figures/timeline/offer.ts';
-import { hasTimeline } from '#figures/timeline/story.ts';
-import { stripLines } from '#figures/timeline/strip-lines.ts';
-import { trayButtons } from '#figures/timeline/tray-buttons.ts';
-import { testOf } from '#puzzles/condition.ts';
-import { choicesIn, offerAt } from '#puzzles/guide/offer.ts';
-import { tapOf, tapsIn } from '#puzzles/guide/taps.ts';
-import { withRefusals } from '#puzzles/refusals.ts';
-import type { RoundInPlay } from '#puzzles/round-in-play.ts';
-import { nearMissOf, startOf } from '#puzzles/start.ts';
-import { roundTelling } from '#screens/puzzles/telling.ts';
-import { roundOffer } from '#screens/puzzles/use-round-board.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import { chipsOf } from '#view/figures/board/chips.ts';
+import { stageButtons } from '#view/figures/stage/stage-buttons.ts';
+import { actionButtons } from '#view/figures/timeline/action-buttons.ts';
+import type { Telling } from '#view/figures/timeline/deciding-facts.ts';
+import { ALL_FAULTS } from '#view/figures/timeline/faults.ts';
+import type { BoardButton, Offer } from '#view/figures/timeline/offer.ts';
+import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { stripLines } from '#view/figures/timeline/strip-lines.ts';
+import { trayButtons } from '#view/figures/timeline/tray-buttons.ts';
+import { testOf } from '#simulation/puzzles/condition.ts';
+import { choicesIn, offerAt } from '#simulation/puzzles/guide/offer.ts';
+import { tapOf, tapsIn } from '#simulation/puzzles/guide/taps.ts';
+import { withRefusals } from '#simulation/puzzles/refusals.ts';
+import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
+import { nearMissOf, startOf } from '#simulation/puzzles/start.ts';
+import { roundTelling } from '#view/screens/puzzles/telling.ts';
+import { roundOffer } from '#view/screens/puzzles/use-round-board.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { rounds, roundsOnStage } from '../../figures/timeline/course-runs.ts';
 
 /** These include the positions of every shortest solution. An impossible round goes as deep as its example attempt. */

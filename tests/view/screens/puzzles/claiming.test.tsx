@@ -3,7 +3,7 @@ import { cleanup, screen, waitFor } from '@testing-library/preact';
 import type { Window as HappyWindow } from 'happy-dom';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { puzzleScreen } from '#screens/puzzles/puzzle-screen.tsx';
+import { puzzleScreen } from '#view/screens/puzzles/puzzle-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, puzzleWithClaims } from '#tests/support/fixture-puzzle.ts';
 import { press } from '#tests/support/press.ts';

@@ -1,17 +1,17 @@
 /** What the ending of a round marks on its board, for every round of the course. */
 import { describe, expect, test } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { claimBoard } from '#figures/play/claim-board.ts';
-import { finalBoard } from '#figures/play/final-board.ts';
-import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
-import { tagsOf, tagWords } from '#figures/board/tags.ts';
-import { targetsOn } from '#figures/stage/target-words.ts';
-import { solutionPathOf } from '#puzzles/attempt.ts';
-import { isClaimRight, reasonFor } from '#puzzles/judge.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import { endingMarks } from '#screens/puzzles/ending-marks.ts';
-import type { BoardState } from '#simulator/board.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { claimBoard } from '#view/figures/play/claim-board.ts';
+import { finalBoard } from '#view/figures/play/final-board.ts';
+import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
+import { tagsOf, tagWords } from '#view/figures/board/tags.ts';
+import { targetsOn } from '#view/figures/stage/target-words.ts';
+import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
+import { isClaimRight, reasonFor } from '#simulation/puzzles/judge.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { endingMarks } from '#view/screens/puzzles/ending-marks.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 import { gameOf, puzzles } from '#tests/simulation/puzzles/written-truths.ts';
 
 const rounds = (puzzles as readonly ProvenPuzzle[]).flatMap(({ id, hides, rounds: own }) =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { explainedPaths } from '#screens/puzzles/explained-paths.ts';
+import { explainedPaths } from '#view/screens/puzzles/explained-paths.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/pr
 import type { Window as HappyWindow } from 'happy-dom';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { puzzleScreen } from '#screens/puzzles/puzzle-screen.tsx';
+import { puzzleScreen } from '#view/screens/puzzles/puzzle-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, guidedPuzzle } from '#tests/support/fixture-puzzle.ts';
 import { press } from '#tests/support/press.ts';

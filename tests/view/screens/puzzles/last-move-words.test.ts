@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { puzzle } from '#content/puzzles/puzzle.ts';
-import type { Game } from '#puzzles/game.ts';
-import { nearMissOf } from '#puzzles/start.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { nearMissOf } from '#simulation/puzzles/start.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { lastMoveWords } from '#view/figures/play/last-move-words.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
 import { playSaid } from '#tests/simulation/puzzles/game-of-shop.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 

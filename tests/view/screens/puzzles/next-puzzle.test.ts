@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { PuzzleRow } from '#progress/projections/rows.ts';
-import { nextPuzzle } from '#screens/puzzles/next-puzzle.ts';
+import type { PuzzleRow } from '#study/progress/projections/rows.ts';
+import { nextPuzzle } from '#view/screens/puzzles/next-puzzle.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 const puzzles = ['a', 'b', 'c', 'd'].map((id) => ({

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { puzzlesScreen } from '#screens/puzzles/puzzles-screen.tsx';
+import { puzzlesScreen } from '#view/screens/puzzles/puzzles-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { linkPath } from '#screens/questions/link-path.ts';
+import { linkPath } from '#view/screens/questions/link-path.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 const modules: readonly ModuleSummary[] = (await fixtureContent().track()).modules;

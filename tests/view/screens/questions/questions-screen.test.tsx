@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, screen, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { questionsScreen } from '#screens/questions/questions-screen.tsx';
+import { questionsScreen } from '#view/screens/questions/questions-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 

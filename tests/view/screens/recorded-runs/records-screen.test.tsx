@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { recordsScreen } from '#screens/recorded-runs/records-screen.tsx';
+import { recordsScreen } from '#view/screens/recorded-runs/records-screen.tsx';
 import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

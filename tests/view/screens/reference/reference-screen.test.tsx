@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
-import { labScreen } from '#screens/lab/lab-screen.tsx';
-import { referenceScreen } from '#screens/reference/reference-screen.tsx';
+import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
+import { labScreen } from '#view/screens/lab/lab-screen.tsx';
+import { referenceScreen } from '#view/screens/reference/reference-screen.tsx';
 import { soundReferencePage } from '#tests/authoring/sound-reference-page.ts';
 import { arriveAt } from '#tests/support/arrive-at.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';

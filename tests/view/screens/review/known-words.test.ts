@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { knownWords } from '#screens/review/known-words.ts';
+import { knownWords } from '#view/screens/review/known-words.ts';
 
 test('it says how many cards were known', () => {
   expect(knownWords(['good', 'hard', 'again'])).toBe('You knew 2 of 3');

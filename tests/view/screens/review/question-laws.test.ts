@@ -1,11 +1,11 @@
 /** What holds for missed questions and for Undo, whatever a learner does in a review. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import { textsWritten } from '#progress/writing/writing-edits.ts';
-import { createReviewModel, type ReviewModel } from '#screens/review/review-model.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { completeEvents } from '#services/journal/complete-event.ts';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { createReviewModel, type ReviewModel } from '#view/screens/review/review-model.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { completeEvents } from '#device/services/journal/complete-event.ts';
 import { soundFamily } from '#tests/authoring/fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -48,10 +48,10 @@ const courseAfter = buildCourse(5, cardsAfter);
 
 // With their code already loaded, a review's questions arrive within a few turns of the event loop.
 await Promise.all([
-  import('#screens/review/load-questions.ts'),
-  import('#screens/review/question-view.tsx'),
-  import('#planner/plan.ts'),
-  import('#drills/drill-of.ts'),
+  import('#view/screens/review/load-questions.ts'),
+  import('#view/screens/review/question-view.tsx'),
+  import('#study/planner/plan.ts'),
+  import('#study/drills/drill-of.ts'),
 ]);
 
 async function createLearner({ misses, daysKnown }: { misses: string[]; daysKnown: number }) {

@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import type { EventBody } from '#progress/log/event.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import { loadNewQuestion } from '#screens/review/load-questions.ts';
-import { reviewScreen } from '#screens/review/review-screen.tsx';
-import { ContentUnavailable } from '#services/content/content-service.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { loadNewQuestion } from '#view/screens/review/load-questions.ts';
+import { reviewScreen } from '#view/screens/review/review-screen.tsx';
+import { ContentUnavailable } from '#device/services/content/content-service.ts';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { readReview } from '#tests/support/read-review.ts';

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import { hourWords, keptReminderHour } from '#features/reminder/reminder-hour.ts';
-import { reviewScreen } from '#screens/review/review-screen.tsx';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { hourWords, keptReminderHour } from '#view/features/reminder/reminder-hour.ts';
+import { reviewScreen } from '#view/screens/review/review-screen.tsx';
 import type { Fixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

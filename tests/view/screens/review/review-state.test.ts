@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import { answerQuestion, closeQuestion, skipQuestion } from '#screens/review/question-steps.ts';
+import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
+import { answerQuestion, closeQuestion, skipQuestion } from '#view/screens/review/question-steps.ts';
 import {
   beginReview,
   gradeCard,
@@ -10,8 +10,8 @@ import {
   stepSaved,
   unloadedReview,
   type PendingStep,
-} from '#screens/review/review-state.ts';
-import { previewGrades } from '#services/study/grading.ts';
+} from '#view/screens/review/review-state.ts';
+import { previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';

@@ -2,8 +2,8 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { SearchEntry } from '#content/compiled.ts';
-import { searchScreen } from '#screens/search/search-screen.tsx';
-import { ContentUnavailable, type ContentService } from '#services/content/content-service.ts';
+import { searchScreen } from '#view/screens/search/search-screen.tsx';
+import { ContentUnavailable, type ContentService } from '#device/services/content/content-service.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';

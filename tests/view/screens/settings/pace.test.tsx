@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { settingsScreen } from '#screens/settings/settings-screen.tsx';
-import { todayScreen } from '#screens/today/today-screen.tsx';
-import { readSettings } from '#services/study/settings.ts';
+import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
+import { todayScreen } from '#view/screens/today/today-screen.tsx';
+import { readSettings } from '#device/services/study/settings.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';

@@ -1,16 +1,16 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { EventBody, ProgressEvent } from '#progress/log/event.ts';
-import { settingsScreen } from '#screens/settings/settings-screen.tsx';
-import { defaultSettings } from '#progress/log/settings.ts';
-import { createBackupService } from '#services/backup/log-backup.ts';
-import type { Services } from '#services/services.ts';
+import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
+import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
+import { defaultSettings } from '#study/progress/log/settings.ts';
+import { createBackupService } from '#device/services/backup/log-backup.ts';
+import type { Services } from '#device/services/services.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fakeShareSheet } from '#tests/support/fake-share-sheet.ts';
 import { backupOfOtherDevice } from '#tests/support/other-device.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
 beforeEach(() => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { byteWords } from '#screens/settings/byte-words.ts';
-import { mistakeReport } from '#features/cards/mistake-text.ts';
+import { byteWords } from '#view/screens/settings/byte-words.ts';
+import { mistakeReport } from '#view/features/cards/mistake-text.ts';
 
 test('a number of bytes has at most three digits and a unit', () => {
   expect([0, 640, 999, 1000, 1_234_567, 9_960_000, 999_600, 48_000_000_000].map(byteWords)).toEqual([

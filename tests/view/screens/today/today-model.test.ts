@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { createTodayModel } from '#screens/today/today-model.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { createTodayModel } from '#view/screens/today/today-model.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 

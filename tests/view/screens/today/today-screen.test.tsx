@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/log/event.ts';
-import { outageFinished } from '#progress/course/outages.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import { todayScreen } from '#screens/today/today-screen.tsx';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
-import type { Services } from '#services/services.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import { outageFinished } from '#study/progress/course/outages.ts';
+import { studyDayOf } from '#study/scheduling/study-day.ts';
+import { todayScreen } from '#view/screens/today/today-screen.tsx';
+import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
+import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
+import type { Services } from '#device/services/services.ts';
 import { inSteps } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -192,7 +192,7 @@ test('if the log cannot be read, Today says so, and the learner can try again', 
 
 test('the next step is also shown if the cards cannot be loaded', async () => {
   await append(reached);
-  const { ContentUnavailable } = await import('#services/content/content-service.ts');
+  const { ContentUnavailable } = await import('#device/services/content/content-service.ts');
   const content = { ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) };
   await show({ ...services, content });
   expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
@@ -227,7 +227,7 @@ test('if the answer to the first question cannot be saved, it is saved later', a
 
 test('a day is never called done or empty while the cards cannot be loaded', async () => {
   await append(read);
-  const { ContentUnavailable } = await import('#services/content/content-service.ts');
+  const { ContentUnavailable } = await import('#device/services/content/content-service.ts');
   await show({
     ...services,
     content: { ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) },

@@ -1,11 +1,11 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { EarlierWording } from '#features/cards/earlier-wording.tsx';
-import type { EventBody, LogEvent } from '#progress/log/event.ts';
-import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
-import { youScreen } from '#screens/you/you-screen.tsx';
-import { shownWords } from '#services/cards/study-card.ts';
+import { EarlierWording } from '#view/features/cards/earlier-wording.tsx';
+import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
+import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
+import { youScreen } from '#view/screens/you/you-screen.tsx';
+import { shownWords } from '#device/services/cards/study-card.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';

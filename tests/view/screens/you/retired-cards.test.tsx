@@ -2,10 +2,10 @@
 /** Every way to a retired card that the learner has reworded leads to their wording on Progress. */
 import { cleanup, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { cardsScreen } from '#screens/cards/cards-screen.tsx';
-import { searchScreen } from '#screens/search/search-screen.tsx';
-import { UpdateNotes } from '#screens/today/update-notes.tsx';
-import { youScreen } from '#screens/you/you-screen.tsx';
+import { cardsScreen } from '#view/screens/cards/cards-screen.tsx';
+import { searchScreen } from '#view/screens/search/search-screen.tsx';
+import { UpdateNotes } from '#view/screens/today/update-notes.tsx';
+import { youScreen } from '#view/screens/you/you-screen.tsx';
 import { fakeServices, renderScreen, renderWith, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { append } from '#tests/support/studying.ts';

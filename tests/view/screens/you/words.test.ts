@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { calibration } from '#assessment/calibration.ts';
-import type { Confidence } from '#assessment/response.ts';
-import { shareWords, calibrationVerdict } from '#screens/you/you-words.ts';
+import { calibration } from '#study/assessment/calibration.ts';
+import type { Confidence } from '#study/assessment/response.ts';
+import { shareWords, calibrationVerdict } from '#view/screens/you/you-words.ts';
 
 const none = { right: 0, of: 0 };
 const judged = (confidence: Confidence, right: number, of: number) => {

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { CopyButton } from '#ui/controls/copy-button.tsx';
-import { LiveRegion } from '#ui/layout/live-region.tsx';
+import { CopyButton } from '#view/ui/controls/copy-button.tsx';
+import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 
 afterEach(() => {
   cleanup();

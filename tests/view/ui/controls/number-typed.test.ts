@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ambiguityWords, numberText, numberTyped } from '#ui/controls/number-typed.ts';
+import { ambiguityWords, numberText, numberTyped } from '#view/ui/controls/number-typed.ts';
 
 test.each([
   ['3', 3],

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { trackClickedButton } from '#ui/controls/key-owner.ts';
-import { onEnter } from '#ui/controls/on-enter.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { trackClickedButton } from '#view/ui/controls/key-owner.ts';
+import { onEnter } from '#view/ui/controls/on-enter.ts';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 
 const pressed: string[] = [];
 beforeEach(() => {

@@ -2,10 +2,10 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import type { ComponentChildren } from 'preact';
 import { expect, test } from 'vitest';
-import { Dialog } from '#ui/controls/dialog.tsx';
-import { LinkRow } from '#ui/controls/link-row.tsx';
-import { moveFocus, useFocus } from '#ui/layout/focus.ts';
-import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { moveFocus, useFocus } from '#view/ui/layout/focus.ts';
+import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 
 const page = (content: ComponentChildren) => (
   <>

@@ -2,7 +2,7 @@
 import { render, screen } from '@testing-library/preact';
 import type { ComponentType } from 'preact';
 import { expect, test } from 'vitest';
-import { Deferred } from '#ui/layout/deferred.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
 
 interface Words {
   readonly words: string;

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen } from '@testing-library/preact';
 import { describe, expect, test, vi } from 'vitest';
-import { CodeBlock, commentIn } from '#ui/text/code-block.tsx';
+import { CodeBlock, commentIn } from '#view/ui/text/code-block.tsx';
 
 describe('a comment', () => {
   test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { directionOf } from '#ui/text/direction.ts';
+import { directionOf } from '#view/ui/text/direction.ts';
 
 test.each([
   ['Paxos הוא אלגוריתם הסכמה', 'rtl'],

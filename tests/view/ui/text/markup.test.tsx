@@ -2,10 +2,10 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import type { MarkupNode } from '#content/text/markup.ts';
-import { Markup } from '#ui/text/markup.tsx';
-import { MarkupContext, type MarkupReferences } from '#ui/text/markup-context.ts';
-import { SourceList } from '#ui/text/source-list.tsx';
-import { Term } from '#ui/text/term.tsx';
+import { Markup } from '#view/ui/text/markup.tsx';
+import { MarkupContext, type MarkupReferences } from '#view/ui/text/markup-context.ts';
+import { SourceList } from '#view/ui/text/source-list.tsx';
+import { Term } from '#view/ui/text/term.tsx';
 
 const references: MarkupReferences = {
   concept: (id, words) =>

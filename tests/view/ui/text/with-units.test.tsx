@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { Prose } from '#figures/prose.tsx';
+import { Prose } from '#view/figures/prose.tsx';
 
 const unbroken = (container: Element) => [...container.querySelectorAll('.unbroken')].map((each) => each.textContent);
 

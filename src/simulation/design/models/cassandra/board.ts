@@ -1,5 +1,5 @@
 /** What the nodes of the Cassandra model hold. */
-import type { BoardNode, BoardState } from '#simulator/board.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import type { Cluster } from './settings.ts';
 import { copiesWhere, copyAt, type State } from './state.ts';
 import { nodeLetters, siteOf } from './words.ts';

@@ -10,8 +10,8 @@ import {
   when,
   type StepEvent,
   type Transition,
-} from '#design/step-events.ts';
-import { zoneLoss } from '#design/zones.ts';
+} from '#simulation/design/step-events.ts';
+import { zoneLoss } from '#simulation/design/zones.ts';
 import type { Move, NodeFailure } from './moves.ts';
 import type { Cluster } from './settings.ts';
 import { copiesWhere, copyAt, type State } from './state.ts';

@@ -1,7 +1,7 @@
 /** One row of a Cassandra table in one or two data centres. */
-import { faultKinds } from '#design/faults.ts';
-import type { DesignModel, DesignSystem, HarmSearch } from '#design/model.ts';
-import { keyByZone } from '#design/zones.ts';
+import { faultKinds } from '#simulation/design/faults.ts';
+import type { DesignModel, DesignSystem, HarmSearch } from '#simulation/design/model.ts';
+import { keyByZone } from '#simulation/design/zones.ts';
 import { apply } from './apply.ts';
 import { board } from './board.ts';
 import { eventsOf } from './events.ts';

@@ -1,7 +1,7 @@
 /** Whether Cassandra can still serve a request after nodes have failed or the network has split. */
-import type { HarmSearch } from '#design/model.ts';
-import { NETWORK_CHANGE, note } from '#design/step-events.ts';
-import { keyByZone } from '#design/zones.ts';
+import type { HarmSearch } from '#simulation/design/model.ts';
+import { NETWORK_CHANGE, note } from '#simulation/design/step-events.ts';
+import { keyByZone } from '#simulation/design/zones.ts';
 import { clusterBoard } from './board.ts';
 import { failureEvents } from './events.ts';
 import { nodeFailures, type NodeFailure } from './moves.ts';

@@ -1,7 +1,7 @@
 /** The settings of a Cassandra keyspace, its table and its driver, with the defaults of Cassandra 5.0 and the Java driver. */
-import type { Setting, SettingValues } from '#design/model.ts';
-import { fixedSetting } from '#design/settings.ts';
-import { evenZonesSetting, zoneOfEachServer } from '#design/zones.ts';
+import type { Setting, SettingValues } from '#simulation/design/model.ts';
+import { fixedSetting } from '#simulation/design/settings.ts';
+import { evenZonesSetting, zoneOfEachServer } from '#simulation/design/zones.ts';
 
 export interface Cluster {
   /** The zone of each node. The replicas come first, and for the level `ANY`, a node that is no replica follows them. */

@@ -1,5 +1,5 @@
 /** What happens when a Cassandra row is written twice: by two clients with clocks of their own, or by a retry. */
-import type { HarmSearch } from '#design/model.ts';
+import type { HarmSearch } from '#simulation/design/model.ts';
 import {
   ACKNOWLEDGED,
   briefOutage,
@@ -8,7 +8,7 @@ import {
   mark,
   message,
   type StepEvent,
-} from '#design/step-events.ts';
+} from '#simulation/design/step-events.ts';
 import { clusterBoard } from './board.ts';
 import { broadcast } from './events.ts';
 import type { Cluster } from './settings.ts';

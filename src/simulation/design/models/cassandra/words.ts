@@ -1,6 +1,6 @@
 /** How the runs of the Cassandra model are told. */
 import { listed } from '#base/listed.ts';
-import { zoneName } from '#design/zones.ts';
+import { zoneName } from '#simulation/design/zones.ts';
 import type { Move, NodeFailure } from './moves.ts';
 import type { Cluster } from './settings.ts';
 import { copiesWhere, copyAt, type State } from './state.ts';

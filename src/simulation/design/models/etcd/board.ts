@@ -1,6 +1,6 @@
 /** An etcd cluster as the board shows it. */
-import type { BoardNode, BoardState } from '#simulator/board.ts';
-import { zoneName } from '#design/zones.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import { zoneName } from '#simulation/design/zones.ts';
 import type { Config } from './settings.ts';
 import { memberName, hasWrite, type Member, type State } from './state.ts';
 

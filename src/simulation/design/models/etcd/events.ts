@@ -14,8 +14,8 @@ import {
   when,
   type StepEvent,
   type Transition,
-} from '#design/step-events.ts';
-import { zoneLoss, zoneName } from '#design/zones.ts';
+} from '#simulation/design/step-events.ts';
+import { zoneLoss, zoneName } from '#simulation/design/zones.ts';
 import type { Fault, Move } from './moves.ts';
 import type { Config } from './settings.ts';
 import { committers, hasWrite, memberName, type Member, type State } from './state.ts';

@@ -1,6 +1,6 @@
 /** etcd in large steps. Its rules and their sources are in the content, in `designs/etcd.json`. */
-import type { FaultKind } from '#design/faults.ts';
-import type { DesignModel, DesignSystem, HarmSearch, SettingValues } from '#design/model.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { DesignModel, DesignSystem, HarmSearch, SettingValues } from '#simulation/design/model.ts';
 import { applyMove } from './apply.ts';
 import { boardOf } from './board.ts';
 import { eventsOf } from './events.ts';

@@ -1,7 +1,7 @@
 /** What can be set in the etcd model. */
-import type { Setting, SettingValues } from '#design/model.ts';
-import { fixedSetting } from '#design/settings.ts';
-import { zoneOfEachServer, zonesSetting } from '#design/zones.ts';
+import type { Setting, SettingValues } from '#simulation/design/model.ts';
+import { fixedSetting } from '#simulation/design/settings.ts';
+import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
 
 export const form: readonly Setting[] = [
   fixedSetting({ id: 'members', label: 'Voting members' }, '3', [['1'], ['2'], ['3'], ['4'], ['5'], ['6'], ['7']]),

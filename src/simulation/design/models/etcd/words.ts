@@ -1,6 +1,6 @@
 /** The steps and the outcomes of an etcd run as sentences. */
 import { listed } from '#base/listed.ts';
-import { zoneName } from '#design/zones.ts';
+import { zoneName } from '#simulation/design/zones.ts';
 import type { Fault, Move } from './moves.ts';
 import { committers, memberName, votersThat, hasWrite } from './state.ts';
 import type { Config } from './settings.ts';

@@ -1,6 +1,6 @@
 /** What the nodes of the Kafka model hold. */
-import type { BoardNode, BoardState } from '#simulator/board.ts';
-import { zoneName } from '#design/zones.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import { zoneName } from '#simulation/design/zones.ts';
 import { controllerCount, controllersDown } from './controllers.ts';
 import type { Focus } from './moves.ts';
 import type { Config } from './settings.ts';

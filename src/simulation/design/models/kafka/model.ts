@@ -1,6 +1,6 @@
 /** One record in one partition of a Kafka topic, with the controllers and the offsets topic that it depends on. */
-import type { DesignModel, DesignSystem, HarmSearch } from '#design/model.ts';
-import { keyByZone } from '#design/zones.ts';
+import type { DesignModel, DesignSystem, HarmSearch } from '#simulation/design/model.ts';
+import { keyByZone } from '#simulation/design/zones.ts';
 import { apply } from './apply.ts';
 import { board } from './board.ts';
 import { eventsOf } from './events.ts';

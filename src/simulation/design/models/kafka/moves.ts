@@ -1,5 +1,5 @@
 /** What can happen to a Kafka partition, in large steps. */
-import type { FaultKind } from '#design/faults.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
 import {
   brokerAt,
   brokersWhere,

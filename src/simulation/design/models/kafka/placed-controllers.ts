@@ -1,5 +1,5 @@
 /** Where Kafka's controllers stand. */
-import type { SettingValues } from '#design/model.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
 
 export interface Controllers {
   /** The brokers of the partition that are controllers too. Some partition usually lies on exactly those. */

@@ -1,7 +1,7 @@
 /** The settings of a Kafka cluster, a topic, its producer and its consumer, with the defaults of Kafka 4.1. */
-import type { Setting, SettingValues } from '#design/model.ts';
-import { fixedSetting } from '#design/settings.ts';
-import { evenZonesSetting, zoneOfEachServer } from '#design/zones.ts';
+import type { Setting, SettingValues } from '#simulation/design/model.ts';
+import { fixedSetting } from '#simulation/design/settings.ts';
+import { evenZonesSetting, zoneOfEachServer } from '#simulation/design/zones.ts';
 import { placedControllers, type Controllers } from './placed-controllers.ts';
 
 export interface Config {

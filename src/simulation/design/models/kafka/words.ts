@@ -1,6 +1,6 @@
 /** How the runs of the Kafka model are told. */
 import { listed } from '#base/listed.ts';
-import { zoneName } from '#design/zones.ts';
+import { zoneName } from '#simulation/design/zones.ts';
 import { afterFencing } from './apply.ts';
 import { controllerCount, controllersDown } from './controllers.ts';
 import type { Failure, Move } from './moves.ts';

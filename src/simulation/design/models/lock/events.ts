@@ -1,8 +1,8 @@
 /** What the steps of a lock's run draw on the timeline. Tokens are left out unless the store checks them. */
-import type { SettingValues } from '#design/model.ts';
-import { mark, message, when, type StepEvent } from '#design/step-events.ts';
-import { lockService, store, type LeaseLock } from '#protocols/lease-lock/protocol.ts';
-import type { World } from '#simulator/world.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { mark, message, when, type StepEvent } from '#simulation/design/step-events.ts';
+import { lockService, store, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 const withToken = ({ fencing }: SettingValues, label: string, token = 0): string =>
   fencing === 'checked' ? `${label}, token ${token}` : label;

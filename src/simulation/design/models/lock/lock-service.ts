@@ -1,8 +1,8 @@
 /** How each kind of lock service fails. The protocol has a single service that never does, so this acts on it from outside. */
-import { lockService, type LeaseLock } from '#protocols/lease-lock/protocol.ts';
-import type { SettingValues } from '#design/model.ts';
-import { withDisk, type PatternState, type PatternStep } from '#design/patterns/protocol-steps.ts';
-import { mark } from '#design/step-events.ts';
+import { lockService, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
+import type { SettingValues } from '#simulation/design/model.ts';
+import { withDisk, type PatternState, type PatternStep } from '#simulation/design/patterns/protocol-steps.ts';
+import { mark } from '#simulation/design/step-events.ts';
 
 export interface LockNotes {
   readonly serversDown: number;

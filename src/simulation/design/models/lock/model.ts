@@ -2,13 +2,13 @@
  * A lock that protects a store, on the protocol of the lock with a lease. The first client takes the lock and meets the
  * faults, and the second one takes it as soon as it can.
  */
-import { leaseLockConfig } from '#protocols/lease-lock/entry.ts';
-import { lockService, store, type LeaseLock } from '#protocols/lease-lock/protocol.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
-import type { RunConfig } from '#simulator/world.ts';
-import type { CanReach, DesignModel, SettingValues } from '#design/model.ts';
-import { afterMoves, anyFaults, packetTo, patternSystem } from '#design/patterns/protocol-steps.ts';
-import { mark, NETWORK_CHANGE } from '#design/step-events.ts';
+import { leaseLockConfig } from '#simulation/protocols/lease-lock/entry.ts';
+import { lockService, store, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import type { RunConfig } from '#simulation/simulator/world.ts';
+import type { CanReach, DesignModel, SettingValues } from '#simulation/design/model.ts';
+import { afterMoves, anyFaults, packetTo, patternSystem } from '#simulation/design/patterns/protocol-steps.ts';
+import { mark, NETWORK_CHANGE } from '#simulation/design/step-events.ts';
 import { lockChanges, takingEvents, writingEvents } from './events.ts';
 import {
   firstLockNotes,

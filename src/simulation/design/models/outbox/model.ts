@@ -1,7 +1,7 @@
 /** A database and a queue, on the protocol in which a shop tells a warehouse about an order. */
-import { outbox, shop, queue, warehouse, type Outbox } from '#protocols/outbox/protocol.ts';
-import type { Packet, RunConfig, World } from '#simulator/world.ts';
-import type { CanReach, DesignModel, SettingValues } from '#design/model.ts';
+import { outbox, shop, queue, warehouse, type Outbox } from '#simulation/protocols/outbox/protocol.ts';
+import type { Packet, RunConfig, World } from '#simulation/simulator/world.ts';
+import type { CanReach, DesignModel, SettingValues } from '#simulation/design/model.ts';
 import {
   afterMoves,
   anyFaults,
@@ -11,8 +11,8 @@ import {
   withDisk,
   type PatternState,
   type PatternStep,
-} from '#design/patterns/protocol-steps.ts';
-import { briefOutage, mark, when, type StepEvent } from '#design/step-events.ts';
+} from '#simulation/design/patterns/protocol-steps.ts';
+import { briefOutage, mark, when, type StepEvent } from '#simulation/design/step-events.ts';
 import { outboxSettings } from './settings.ts';
 
 /** `isIdMissing`: the warehouse has packed, but has not saved the id of the event. */

@@ -1,5 +1,5 @@
-import type { Setting } from '#design/model.ts';
-import { fixedSetting } from '#design/settings.ts';
+import type { Setting } from '#simulation/design/model.ts';
+import { fixedSetting } from '#simulation/design/settings.ts';
 
 export const outboxSettings: readonly Setting[] = [
   fixedSetting({ id: 'publish', label: 'The event is published' }, 'afterCommit', [

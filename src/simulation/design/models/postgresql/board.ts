@@ -1,7 +1,7 @@
 /** A PostgreSQL cluster and its client as they stand on the board. */
-import { zoneName } from '#design/zones.ts';
-import type { BoardNode, BoardState } from '#simulator/board.ts';
-import type { Fact } from '#simulator/node-summary.ts';
+import { zoneName } from '#simulation/design/zones.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import type { Fact } from '#simulation/simulator/node-summary.ts';
 import { areLinked, showsWrite, walStages, type Cluster, type Server } from './state.ts';
 import { reachesArbiter, stepsDown } from './failover.ts';
 import { nameOf, type Config } from './settings.ts';

@@ -12,8 +12,8 @@ import {
   when,
   type StepEvent,
   type Transition,
-} from '#design/step-events.ts';
-import { zoneLoss, zoneName } from '#design/zones.ts';
+} from '#simulation/design/step-events.ts';
+import { zoneLoss, zoneName } from '#simulation/design/zones.ts';
 import { reachesArbiter, stepsDown } from './failover.ts';
 import type { Move, ServerMove, ZoneMove } from './moves.ts';
 import { nameOf, waitsForStandbys, type Config } from './settings.ts';

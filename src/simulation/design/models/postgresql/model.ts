@@ -1,6 +1,6 @@
 /** PostgreSQL's streaming replication, alone or under Patroni or CloudNativePG. The rules and their sources are in `designs/postgresql.json`. */
-import type { FaultKind } from '#design/faults.ts';
-import type { DesignModel, DesignSystem, HarmSearch } from '#design/model.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
+import type { DesignModel, DesignSystem, HarmSearch } from '#simulation/design/model.ts';
 import { boardOf } from './board.ts';
 import { eventsOf } from './events.ts';
 import { canCommit, isWriteLost } from './failover.ts';

@@ -1,7 +1,7 @@
 /** The settings of PostgreSQL, Patroni and CloudNativePG that the form offers, and the config that the rules read from them. */
-import type { Setting, SettingChoice, SettingValues } from '#design/model.ts';
-import { fixedSetting } from '#design/settings.ts';
-import { zoneOfEachServer, zonesSetting } from '#design/zones.ts';
+import type { Setting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
+import { fixedSetting } from '#simulation/design/settings.ts';
+import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
 
 export interface Config {
   /** The zone of each server. The first server, A, starts as the primary. */

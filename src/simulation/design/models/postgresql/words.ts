@@ -1,6 +1,6 @@
 /** The moves and the outcomes of the PostgreSQL model as sentences. */
 import { capitalized } from '#base/capitalized.ts';
-import { zoneName } from '#design/zones.ts';
+import { zoneName } from '#simulation/design/zones.ts';
 import { promotable, reachesArbiter, stepsDown } from './failover.ts';
 import {
   DCS_MAJORITY,

@@ -1,6 +1,6 @@
 /** A Redis set-up as the board shows it. */
-import type { BoardNode, BoardState } from '#simulator/board.ts';
-import { zoneName } from '#design/zones.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import { zoneName } from '#simulation/design/zones.ts';
 import { applyMove } from './apply.ts';
 import type { Config } from './settings.ts';
 import { linkedReplicas, masterOf, type Machine, type State } from './state.ts';

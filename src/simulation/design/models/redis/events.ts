@@ -13,8 +13,8 @@ import {
   when,
   type StepEvent,
   type Transition,
-} from '#design/step-events.ts';
-import { zoneLoss } from '#design/zones.ts';
+} from '#simulation/design/step-events.ts';
+import { zoneLoss } from '#simulation/design/zones.ts';
 import type { Move } from './moves.ts';
 import type { Config } from './settings.ts';
 import {

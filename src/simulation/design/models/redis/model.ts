@@ -1,5 +1,5 @@
 /** Redis with replicas and Sentinel, in large steps. Its rules and their sources are in the content, in `designs/redis.json`. */
-import type { DesignModel, DesignSystem, HarmSearch, SettingValues } from '#design/model.ts';
+import type { DesignModel, DesignSystem, HarmSearch, SettingValues } from '#simulation/design/model.ts';
 import { applyMove } from './apply.ts';
 import { boardOf, withAwaitedCopies } from './board.ts';
 import { eventsOf } from './events.ts';

@@ -1,5 +1,5 @@
 /** Which steps are possible in a Redis set-up. */
-import type { FaultKind } from '#design/faults.ts';
+import type { FaultKind } from '#simulation/design/faults.ts';
 import type { Config } from './settings.ts';
 import { linkedReplicas, masterOf, waitCountOf, WITH_WRITE, type Machine, type State } from './state.ts';
 

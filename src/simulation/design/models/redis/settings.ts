@@ -1,7 +1,7 @@
 /** What can be set in the Redis model. The names and defaults are those of redis.conf. */
-import type { Setting, SettingChoice, SettingValues } from '#design/model.ts';
-import { fixedSetting } from '#design/settings.ts';
-import { zoneOfEachServer, zonesSetting } from '#design/zones.ts';
+import type { Setting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
+import { fixedSetting } from '#simulation/design/settings.ts';
+import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
 
 const replicasOf = (settings: SettingValues): number => Number(settings['replicas']);
 const hasReplicas = (settings: SettingValues): boolean => replicasOf(settings) > 0;

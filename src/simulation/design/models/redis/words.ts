@@ -1,6 +1,6 @@
 /** The steps and the outcomes of a Redis run as sentences. */
 import { listed } from '#base/listed.ts';
-import { zoneName } from '#design/zones.ts';
+import { zoneName } from '#simulation/design/zones.ts';
 import type { Move } from './moves.ts';
 import type { Config } from './settings.ts';
 import {

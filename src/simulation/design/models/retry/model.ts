@@ -1,9 +1,9 @@
 /** A call that is repeated after a timeout, on the protocol in which a customer pays a shop. */
-import { chargedTwice, hasGivenUp } from '#protocols/request-response/entry.ts';
-import { requestResponse, server, type RequestResponse } from '#protocols/request-response/protocol.ts';
-import type { BoardState } from '#simulator/board.ts';
-import type { RunConfig, World } from '#simulator/world.ts';
-import type { DesignModel, SettingValues } from '#design/model.ts';
+import { chargedTwice, hasGivenUp } from '#simulation/protocols/request-response/entry.ts';
+import { requestResponse, server, type RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
+import type { RunConfig, World } from '#simulation/simulator/world.ts';
+import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import {
   afterMoves,
   anyFaults,
@@ -13,8 +13,8 @@ import {
   withDisk,
   type PatternState,
   type PatternStep,
-} from '#design/patterns/protocol-steps.ts';
-import { briefOutage, mark, when, type StepEvent } from '#design/step-events.ts';
+} from '#simulation/design/patterns/protocol-steps.ts';
+import { briefOutage, mark, when, type StepEvent } from '#simulation/design/step-events.ts';
 import { retrySettings } from './settings.ts';
 
 type State = PatternState<RequestResponse, { readonly hasKeyExpired: boolean }>;

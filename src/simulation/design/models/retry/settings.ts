@@ -1,5 +1,5 @@
-import type { Setting, SettingValues } from '#design/model.ts';
-import { fixedSetting } from '#design/settings.ts';
+import type { Setting, SettingValues } from '#simulation/design/model.ts';
+import { fixedSetting } from '#simulation/design/settings.ts';
 
 const hasKey = ({ key }: SettingValues): boolean => key === 'same';
 

@@ -1,5 +1,5 @@
-import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { Packet, World } from '#simulator/world.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import type { Packet, World } from '#simulation/simulator/world.ts';
 
 /** The world with only the packets that can still matter. If that is all of them, it is the same object as before. */
 export function filterPackets<P extends AnyProtocol>(

@@ -1,4 +1,4 @@
-import type { MessageKind } from '#simulator/protocol.ts';
+import type { MessageKind } from '#simulation/simulator/protocol.ts';
 
 /** Makes a protocol's `messageKind` from the names of its messages. Those that are not named carry data. */
 export const kindsByName =

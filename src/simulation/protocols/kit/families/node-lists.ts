@@ -1,4 +1,4 @@
-import type { NodeId } from '#simulator/protocol.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
 
 /** The nodes from 0 to `size` - 1 without `self`. */
 export const otherNodes = (self: NodeId, size: number): readonly NodeId[] =>

@@ -1,9 +1,9 @@
 /** What the clients of a replicated register request and are told, and what their history shows. */
-import { eventsOf, operationsOf, type Operation, type RecordedEvent } from '#simulator/checkers/history.ts';
-import { linearizable } from '#simulator/checkers/linearizable.ts';
-import { register, type RegisterOp } from '#simulator/checkers/specs.ts';
-import type { Protocol } from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
+import { eventsOf, operationsOf, type Operation, type RecordedEvent } from '#simulation/simulator/checkers/history.ts';
+import { linearizable } from '#simulation/simulator/checkers/linearizable.ts';
+import { register, type RegisterOp } from '#simulation/simulator/checkers/specs.ts';
+import type { Protocol } from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
 
 export type RegisterRequest = { readonly kind: 'read' } | { readonly kind: 'write'; readonly value: string };
 /** After `refused`, the client has no result, and the operation may still take effect. */

@@ -1,7 +1,7 @@
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { canonicalJson } from '#simulator/digest.ts';
-import type { NodeId } from '#simulator/protocol.ts';
-import { noFaults, type World } from '#simulator/world.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { canonicalJson } from '#simulation/simulator/digest.ts';
+import type { NodeId } from '#simulation/simulator/protocol.ts';
+import { noFaults, type World } from '#simulation/simulator/world.ts';
 import type { CatalogEntry, Observations } from '../catalog-entry.ts';
 import { countDisagreeing } from './disagreeing-replicas.ts';
 import {

@@ -3,12 +3,12 @@
  * state-based CRDT here runs on this protocol. The model leaves out deltas, and replicas that join or leave.
  */
 import { counted } from '#base/counted.ts';
-import type { Invariant } from '#simulator/checkers/invariants.ts';
-import { respond, send, setTimer } from '#simulator/effects.ts';
-import { nodeLetter } from '#simulator/node-letter.ts';
-import type { CellRow } from '#simulator/node-summary.ts';
-import type { NodeId, Protocol } from '#simulator/protocol.ts';
-import type { World } from '#simulator/world.ts';
+import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
+import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
+import { nodeLetter } from '#simulation/simulator/node-letter.ts';
+import type { CellRow } from '#simulation/simulator/node-summary.ts';
+import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { otherNodes } from './node-lists.ts';
 
 /**

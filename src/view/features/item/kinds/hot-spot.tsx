@@ -1,6 +1,6 @@
-import type { OneChosen } from '#assessment/kinds/options.ts';
+import type { OneChosen } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { HotSpotList, HotSpotRun } from '#figures/player/hot-spot-question.tsx';
+import { HotSpotList, HotSpotRun } from '#view/figures/player/hot-spot-question.tsx';
 import styles from '../item.module.css';
 import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
 import { arranged, oneOption, optionReasons, rightTexts } from './one-option.tsx';

@@ -1,7 +1,7 @@
-import type { AnswerTo } from '#assessment/kinds.ts';
+import type { AnswerTo } from '#study/assessment/kinds.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { Prose } from '#figures/prose.tsx';
-import { MatchList } from '#ui/answers/match-list.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { MatchList } from '#view/ui/answers/match-list.tsx';
 import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
 
 export const drawnMatching: DrawnKind<ItemOf<'matching'>, AnswerTo<'matching'>> = {

@@ -1,7 +1,7 @@
-import type { AnswerTo } from '#assessment/kinds.ts';
-import { rightIds } from '#assessment/kinds/options.ts';
+import type { AnswerTo } from '#study/assessment/kinds.ts';
+import { rightIds } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { CheckboxList, toggled } from '#ui/answers/checkbox-list.tsx';
+import { CheckboxList, toggled } from '#view/ui/answers/checkbox-list.tsx';
 import type { DrawnKind } from '../drawn-kind.ts';
 import { drawnOptions, optionReasons, rightTexts } from './one-option.tsx';
 

@@ -1,11 +1,11 @@
-import type { AnswerTo } from '#assessment/kinds.ts';
-import { findTrap, numericRules } from '#assessment/kinds/numeric.ts';
+import type { AnswerTo } from '#study/assessment/kinds.ts';
+import { findTrap, numericRules } from '#study/assessment/kinds/numeric.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { withUnit } from '#content/questions/with-unit.ts';
-import { Prose } from '#figures/prose.tsx';
-import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
-import { NumberField } from '#ui/controls/number-field.tsx';
-import { numberTyped } from '#ui/controls/number-typed.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
+import { NumberField } from '#view/ui/controls/number-field.tsx';
+import { numberTyped } from '#view/ui/controls/number-typed.ts';
 import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
 
 export const drawnNumeric: DrawnKind<ItemOf<'numeric'>, AnswerTo<'numeric'>> = {

@@ -1,9 +1,9 @@
 /** What the kinds that are answered with one option have in common. */
-import { type OneChosen, rightIds } from '#assessment/kinds/options.ts';
-import type { ShownParts } from '#assessment/item-rules.ts';
+import { type OneChosen, rightIds } from '#study/assessment/kinds/options.ts';
+import type { ShownParts } from '#study/assessment/item-rules.ts';
 import type { ItemOf, Option } from '#content/questions/item.ts';
-import { Prose } from '#figures/prose.tsx';
-import { OptionList } from '#ui/answers/option-list.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
 import type { AnswerDraft } from '../draft.ts';
 import type { AnswerProps, Reasons } from '../drawn-kind.ts';
 

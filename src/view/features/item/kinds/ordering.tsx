@@ -1,6 +1,6 @@
-import type { AnswerTo } from '#assessment/kinds.ts';
+import type { AnswerTo } from '#study/assessment/kinds.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { OrderList } from '#ui/answers/order-list.tsx';
+import { OrderList } from '#view/ui/answers/order-list.tsx';
 import type { DrawnKind } from '../drawn-kind.ts';
 import { drawnOptions } from './one-option.tsx';
 

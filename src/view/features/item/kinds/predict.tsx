@@ -1,6 +1,6 @@
-import type { OneChosen } from '#assessment/kinds/options.ts';
+import type { OneChosen } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { RunBeforeAnswer } from '#figures/player/run-before-answer.tsx';
+import { RunBeforeAnswer } from '#view/figures/player/run-before-answer.tsx';
 import styles from '../item.module.css';
 import type { DrawnKind } from '../drawn-kind.ts';
 import { oneOption, Options, optionReasons, rightTexts } from './one-option.tsx';

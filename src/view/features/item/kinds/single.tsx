@@ -1,4 +1,4 @@
-import type { OneChosen } from '#assessment/kinds/options.ts';
+import type { OneChosen } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import type { DrawnKind } from '../drawn-kind.ts';
 import { oneOption, Options, optionReasons, rightTexts } from './one-option.tsx';

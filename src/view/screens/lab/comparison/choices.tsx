@@ -1,11 +1,11 @@
 /** What the reader chooses before a comparison. */
 import { useId } from 'preact/hooks';
-import type { Change } from '#lab/comparison/changes.ts';
-import { nodesText } from '#lab/comparison/comparison-words.ts';
-import { nodeGroupsOf, type Original } from '#lab/comparison/original.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { useFocus } from '#ui/layout/focus.ts';
+import type { Change } from '#simulation/lab/comparison/changes.ts';
+import { nodesText } from '#simulation/lab/comparison/comparison-words.ts';
+import { nodeGroupsOf, type Original } from '#simulation/lab/comparison/original.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from '../lab-screen.module.css';
 
 interface ChangeListProps {

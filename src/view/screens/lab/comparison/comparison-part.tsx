@@ -1,17 +1,23 @@
 import { useMemo } from 'preact/hooks';
-import { CopyLink } from '#features/page/copy-link.tsx';
-import type { Comparison } from '#lab/comparison/compare.ts';
-import { comparisonSettings } from '#lab/comparison/comparison-link.ts';
-import { caveatsOf, timelineEntries, findingOf, runNames, comparedTotals } from '#lab/comparison/comparison-words.ts';
-import type { Side } from '#lab/comparison/parting.ts';
-import type { Mark } from '#lab/comparison/timeline.ts';
-import { warningOf } from '#lab/comparison/warning.ts';
-import type { LabSetUp } from '#lab/lab-set-up.ts';
-import { linkText } from '#lab/settings-text.ts';
-import { siteOrigin } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { useFocus } from '#ui/layout/focus.ts';
+import { CopyLink } from '#view/features/page/copy-link.tsx';
+import type { Comparison } from '#simulation/lab/comparison/compare.ts';
+import { comparisonSettings } from '#simulation/lab/comparison/comparison-link.ts';
+import {
+  caveatsOf,
+  timelineEntries,
+  findingOf,
+  runNames,
+  comparedTotals,
+} from '#simulation/lab/comparison/comparison-words.ts';
+import type { Side } from '#simulation/lab/comparison/parting.ts';
+import type { Mark } from '#simulation/lab/comparison/timeline.ts';
+import { warningOf } from '#simulation/lab/comparison/warning.ts';
+import type { LabSetUp } from '#simulation/lab/lab-set-up.ts';
+import { linkText } from '#simulation/lab/settings-text.ts';
+import { siteOrigin } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from '../lab-screen.module.css';
 import { labHref } from '../settings-link.ts';
 import css from './comparison.module.css';

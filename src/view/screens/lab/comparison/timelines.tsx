@@ -1,13 +1,13 @@
 /** The two runs on one axis of time. The picture is for eyes and fingers, and the same entries are also listed as buttons. */
 import type { VNode } from 'preact';
-import type { Comparison } from '#lab/comparison/compare.ts';
-import { faultsText, runNames, type Entry } from '#lab/comparison/comparison-words.ts';
-import { topicOf } from '#lab/comparison/lanes.ts';
-import type { Side } from '#lab/comparison/parting.ts';
-import { firstFaultOf, type Mark, type Stretch, type Timeline } from '#lab/comparison/timeline.ts';
-import { timeText } from '#lab/words.ts';
-import { Crown } from '#ui/drawing/parts.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
+import type { Comparison } from '#simulation/lab/comparison/compare.ts';
+import { faultsText, runNames, type Entry } from '#simulation/lab/comparison/comparison-words.ts';
+import { topicOf } from '#simulation/lab/comparison/lanes.ts';
+import type { Side } from '#simulation/lab/comparison/parting.ts';
+import { firstFaultOf, type Mark, type Stretch, type Timeline } from '#simulation/lab/comparison/timeline.ts';
+import { timeText } from '#simulation/lab/words.ts';
+import { Crown } from '#view/ui/drawing/parts.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
 import { hueOfTerm } from '#content/figures/term-hues.ts';
 import css from './comparison.module.css';
 

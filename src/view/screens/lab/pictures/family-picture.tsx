@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks';
-import { useStageRoom } from '#figures/stage/use-stage-room.ts';
-import type { Moment } from '#lab/moment.ts';
+import { useStageRoom } from '#view/figures/stage/use-stage-room.ts';
+import type { Moment } from '#simulation/lab/moment.ts';
 import type { LabModel } from '../lab-model.ts';
 import { Holdings } from './holdings.tsx';
 import { LeasePicture } from './lease-picture.tsx';

@@ -1,6 +1,6 @@
-import { factOf, roleOf, summaryOf } from '#lab/guides/guide.ts';
-import type { Moment } from '#lab/moment.ts';
-import type { FactColumn, NodeSummary } from '#simulator/node-summary.ts';
+import { factOf, roleOf, summaryOf } from '#simulation/lab/guides/guide.ts';
+import type { Moment } from '#simulation/lab/moment.ts';
+import type { FactColumn, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import { hueOfTerm } from '#content/figures/term-hues.ts';
 import css from './pictures.module.css';
 

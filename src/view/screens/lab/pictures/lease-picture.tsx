@@ -1,4 +1,4 @@
-import { leaseBarsAt, type Bar } from '#lab/pictures/lease-bars.ts';
+import { leaseBarsAt, type Bar } from '#simulation/lab/pictures/lease-bars.ts';
 import type { LabModel } from '../lab-model.ts';
 import { useMovingMoment } from '../use-frames.ts';
 import css from './pictures.module.css';

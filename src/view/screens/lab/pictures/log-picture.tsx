@@ -1,9 +1,9 @@
-import { standingOf } from '#lab/guides/guide.ts';
-import type { Moment } from '#lab/moment.ts';
-import { logGridAt, type LogRow } from '#lab/pictures/log-grid.ts';
-import type { Cell } from '#simulator/node-summary.ts';
-import { useIsWide } from '#ui/layout/use-media.ts';
-import { LogEntry } from '#figures/stage/log-entry.tsx';
+import { standingOf } from '#simulation/lab/guides/guide.ts';
+import type { Moment } from '#simulation/lab/moment.ts';
+import { logGridAt, type LogRow } from '#simulation/lab/pictures/log-grid.ts';
+import type { Cell } from '#simulation/simulator/node-summary.ts';
+import { useIsWide } from '#view/ui/layout/use-media.ts';
+import { LogEntry } from '#view/figures/stage/log-entry.tsx';
 import { termHuesAt } from '../term-hues-at.ts';
 import css from './pictures.module.css';
 

@@ -1,4 +1,4 @@
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /**
  * Keeps screen readers and the focus out of everything around `layer`, until the returned function is called. `inert`

@@ -1,9 +1,9 @@
 /** Which messages are drawn where, and which of them have room for a label. */
 import type { Point } from '#content/figures/drawing.ts';
-import { kindOf, messageLabelOf, type ShownKind } from '#lab/guides/guide.ts';
-import { flightsAt, type Flight, type Moment } from '#lab/moment.ts';
+import { kindOf, messageLabelOf, type ShownKind } from '#simulation/lab/guides/guide.ts';
+import { flightsAt, type Flight, type Moment } from '#simulation/lab/moment.ts';
 import { boxesOf, type NodeLook } from './node-look.ts';
-import { along, overlap, type StageBox, type Place, type StageRoom } from '#figures/stage/places.ts';
+import { along, overlap, type StageBox, type Place, type StageRoom } from '#view/figures/stage/places.ts';
 
 export interface DrawnMessage {
   readonly key: string;

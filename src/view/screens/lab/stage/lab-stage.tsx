@@ -1,11 +1,11 @@
 /** The cluster as nodes on a ring, each of which is a button. */
 import { useRef } from 'preact/hooks';
-import { Stage } from '#figures/stage/stage.tsx';
-import { useStageRoom } from '#figures/stage/use-stage-room.ts';
-import type { Moment } from '#lab/moment.ts';
-import { momentText } from '#lab/words.ts';
-import { canvas } from '#ui/drawing/canvas.ts';
-import { classNames } from '#ui/styles/class-names.ts';
+import { Stage } from '#view/figures/stage/stage.tsx';
+import { useStageRoom } from '#view/figures/stage/use-stage-room.ts';
+import type { Moment } from '#simulation/lab/moment.ts';
+import { momentText } from '#simulation/lab/words.ts';
+import { canvas } from '#view/ui/drawing/canvas.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import type { LabModel } from '../lab-model.ts';
 import css from './lab-stage.module.css';
 import { Moving } from './moving.tsx';

@@ -1,4 +1,4 @@
-import type { ShownKind } from '#lab/guides/guide.ts';
+import type { ShownKind } from '#simulation/lab/guides/guide.ts';
 import css from './lab-stage.module.css';
 
 type Shape = readonly [outline: string, sign: string];

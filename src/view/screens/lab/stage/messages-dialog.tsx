@@ -1,8 +1,8 @@
-import type { ShownKind } from '#lab/guides/guide.ts';
-import { packetMoves, type LabMove } from '#lab/lab-moves.ts';
-import { flightsAt, type Moment } from '#lab/moment.ts';
-import { packetNoun } from '#simulator/sentence.ts';
-import { Button } from '#ui/controls/button.tsx';
+import type { ShownKind } from '#simulation/lab/guides/guide.ts';
+import { packetMoves, type LabMove } from '#simulation/lab/lab-moves.ts';
+import { flightsAt, type Moment } from '#simulation/lab/moment.ts';
+import { packetNoun } from '#simulation/simulator/sentence.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import styles from '../lab-screen.module.css';
 import { MessageShape } from './message-shape.tsx';
 import { QuickDialog } from './quick-dialog.tsx';

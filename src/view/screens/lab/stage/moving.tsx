@@ -1,12 +1,12 @@
 /** What is drawn anew in every frame: the rings of the timers, and the messages on their wires. */
-import { countdownAt } from '#lab/moment.ts';
-import { Cross } from '#ui/drawing/parts.tsx';
+import { countdownAt } from '#simulation/lab/moment.ts';
+import { Cross } from '#view/ui/drawing/parts.tsx';
 import type { LabModel } from '../lab-model.ts';
 import { useMovingMoment } from '../use-frames.ts';
 import { messagesAt, pillSize, type DrawnMessage } from './drawn-messages.ts';
 import { MessageShape } from './message-shape.tsx';
 import type { NodeLook } from './node-look.ts';
-import { along, degreesOf, outline, RIM, wirePath, type StageRoom } from '#figures/stage/places.ts';
+import { along, degreesOf, outline, RIM, wirePath, type StageRoom } from '#view/figures/stage/places.ts';
 import css from './lab-stage.module.css';
 
 interface MovingProps {

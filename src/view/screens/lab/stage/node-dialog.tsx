@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import { listed } from '#base/listed.ts';
-import { roleOf, standingOf, summaryOf } from '#lab/guides/guide.ts';
-import { linkMove, nodeMoves, splitting, type LabMove } from '#lab/lab-moves.ts';
-import { countdownAt, type Moment } from '#lab/moment.ts';
-import { holdingsText, timeText } from '#lab/words.ts';
-import { isCut } from '#simulator/world.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { roleOf, standingOf, summaryOf } from '#simulation/lab/guides/guide.ts';
+import { linkMove, nodeMoves, splitting, type LabMove } from '#simulation/lab/lab-moves.ts';
+import { countdownAt, type Moment } from '#simulation/lab/moment.ts';
+import { holdingsText, timeText } from '#simulation/lab/words.ts';
+import { isCut } from '#simulation/simulator/world.ts';
+import { Button } from '#view/ui/controls/button.tsx';
 import form from '../lab-fields.module.css';
 import styles from '../lab-screen.module.css';
 import { QuickDialog } from './quick-dialog.tsx';

@@ -1,10 +1,10 @@
 /** How each node of the cluster is drawn at one moment, and what a screen reader says about it. */
-import { nodesCutOff } from '#lab/cut-links.ts';
-import { roleOf, standingOf, summaryOf } from '#lab/guides/guide.ts';
-import type { Moment } from '#lab/moment.ts';
-import { isCut } from '#simulator/world.ts';
-import { halfOf, RIM, type StageBox, type Place, type StageRoom } from '#figures/stage/places.ts';
-import type { StageNode } from '#figures/stage/stage.tsx';
+import { nodesCutOff } from '#simulation/lab/cut-links.ts';
+import { roleOf, standingOf, summaryOf } from '#simulation/lab/guides/guide.ts';
+import type { Moment } from '#simulation/lab/moment.ts';
+import { isCut } from '#simulation/simulator/world.ts';
+import { halfOf, RIM, type StageBox, type Place, type StageRoom } from '#view/figures/stage/places.ts';
+import type { StageNode } from '#view/figures/stage/stage.tsx';
 import { termHuesAt } from '../term-hues-at.ts';
 import { placesIn } from './ring.ts';
 

@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks';
-import { Dialog, type DialogProps } from '#ui/controls/dialog.tsx';
+import { Dialog, type DialogProps } from '#view/ui/controls/dialog.tsx';
 import { coverPage } from './cover-page.ts';
 import css from './quick-dialog.module.css';
 

@@ -1,5 +1,5 @@
 /** Where the lab puts the nodes of a cluster. All numbers are pixels. */
-import { RIM, type Place, type StageRoom } from '#figures/stage/places.ts';
+import { RIM, type Place, type StageRoom } from '#view/figures/stage/places.ts';
 
 /**
  * By node. All stand on one ring, so that no wire passes through a node, and the upper corners stay free. The clients are

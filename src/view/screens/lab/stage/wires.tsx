@@ -1,9 +1,9 @@
 /** Which wires the lab draws, and the islands of nodes that are split from the rest. */
-import { distinctLinks, type Link, type Place, type StageRoom } from '#figures/stage/places.ts';
-import { islandsOf } from '#lab/cut-links.ts';
-import { summaryOf } from '#lab/guides/guide.ts';
-import type { Moment } from '#lab/moment.ts';
-import { isCut } from '#simulator/world.ts';
+import { distinctLinks, type Link, type Place, type StageRoom } from '#view/figures/stage/places.ts';
+import { islandsOf } from '#simulation/lab/cut-links.ts';
+import { summaryOf } from '#simulation/lab/guides/guide.ts';
+import type { Moment } from '#simulation/lab/moment.ts';
+import { isCut } from '#simulation/simulator/world.ts';
 import css from './lab-stage.module.css';
 import type { NodeLook } from './node-look.ts';
 

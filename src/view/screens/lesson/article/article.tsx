@@ -2,12 +2,12 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { citedOrder } from '#features/reading/cited-order.ts';
-import { References } from '#features/reading/references.tsx';
-import { Prose } from '#figures/prose.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { FootAction } from '#ui/layout/study-foot.tsx';
-import { SourceList } from '#ui/text/source-list.tsx';
+import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { References } from '#view/features/reading/references.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { FootAction } from '#view/ui/layout/study-foot.tsx';
+import { SourceList } from '#view/ui/text/source-list.tsx';
 import { ONE_PAGE_ID } from '../lesson-places.ts';
 import styles from '../lesson-screen.module.css';
 import { hasEnded } from '../lesson-state.ts';

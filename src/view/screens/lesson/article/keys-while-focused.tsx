@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { HasKeys } from '#ui/controls/shortcuts.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { HasKeys } from '#view/ui/controls/shortcuts.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /** An article shows several questions at once, so a question's shortcuts only work while it has the focus. */
 export function KeysWhileFocused({ children }: { readonly children: ComponentChildren }): VNode {

@@ -1,8 +1,8 @@
 import { leftOut } from '#base/left-out.ts';
 import { blocksOfLesson } from '#content/lessons/lesson.ts';
-import type { ContentService } from '#services/content/content-service.ts';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { loadAhead } from '#ui/layout/deferred.tsx';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { loadAhead } from '#view/ui/layout/deferred.tsx';
 import { loadBookmarkNote } from '../bookmarks.tsx';
 import type { LessonData } from '../lesson-places.ts';
 import { loadRecord } from '../text-block.tsx';
@@ -10,10 +10,10 @@ import { loadRecord } from '../text-block.tsx';
 export const loadOwnWords = async () => (await import('../own-words.tsx')).OwnWordsQuestion;
 export const loadModelMap = import.meta.env.WITHOUT_LAB
   ? leftOut
-  : async () => (await import('#figures/model-map/model-map.tsx')).ModelMap;
+  : async () => (await import('#view/figures/model-map/model-map.tsx')).ModelMap;
 export const loadHashRing = import.meta.env.WITHOUT_LAB
   ? leftOut
-  : async () => (await import('#figures/hash-ring/hash-ring.tsx')).HashRing;
+  : async () => (await import('#view/figures/hash-ring/hash-ring.tsx')).HashRing;
 
 /**
  * Loads an article's figures before it's shown, so that they're prerendered and never move its text. Some are optional

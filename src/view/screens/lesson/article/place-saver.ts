@@ -1,4 +1,4 @@
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /** A reader who leaves a part sooner than this was only passing it. */
 const STAY_MS = 5000;

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import css from './article.module.css';
 
 /** A line under the header that grows as the reader scrolls. It sets its own style, so that scrolling renders nothing. */

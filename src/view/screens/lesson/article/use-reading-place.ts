@@ -1,9 +1,9 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { EntryKey, NavigationService } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { afterLayout } from '#ui/layout/after-layout.ts';
-import { moveFocus } from '#ui/layout/focus.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import type { EntryKey, NavigationService } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { afterLayout } from '#view/ui/layout/after-layout.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import type { LessonModel } from '../lesson-model.ts';
 import type { LessonState, Place } from '../lesson-state.ts';
 import { createPlaceSaver } from './place-saver.ts';

@@ -1,8 +1,8 @@
 import { useId, useRef } from 'preact/hooks';
-import { KeyHint } from '#ui/controls/key-hint.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
-import { Icon } from '#ui/styles/icon.tsx';
-import { withUnits } from '#ui/text/with-units.tsx';
+import { KeyHint } from '#view/ui/controls/key-hint.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { withUnits } from '#view/ui/text/with-units.tsx';
 import css from './dial.module.css';
 
 interface Position {

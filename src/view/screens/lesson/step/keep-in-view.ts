@@ -1,9 +1,9 @@
 /** A step may grow taller than the window. Its picture then stays at the top, while the words scroll below it. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { scrollBehavior } from '#ui/layout/bring-into-view.ts';
-import { observeSize } from '#ui/layout/observe-size.ts';
-import { onWindowEvents } from '#ui/layout/window-event.ts';
+import { scrollBehavior } from '#view/ui/layout/bring-into-view.ts';
+import { observeSize } from '#view/ui/layout/observe-size.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /** A picture that would leave less of the window's height for the words and controls scrolls with them. */
 const LEAST_ROOM_PX = 260;

@@ -1,11 +1,11 @@
 /** What a step with moves needs before it can show its board. It is worked out once, if possible ahead of the step. */
 import { movesOfSolution } from '#content/actions/move.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { stepPlay } from '#figures/play/step-play.ts';
-import { sceneryOfGame, type Scenery } from '#figures/stage/scenery.ts';
-import { settingOfStep, type StepOnTimeline } from '#figures/timeline/step-story.ts';
-import { hasTimeline } from '#figures/timeline/story.ts';
-import { loadGame } from '#puzzles/load-game.ts';
+import { stepPlay } from '#view/figures/play/step-play.ts';
+import { sceneryOfGame, type Scenery } from '#view/figures/stage/scenery.ts';
+import { settingOfStep, type StepOnTimeline } from '#view/figures/timeline/step-story.ts';
+import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { loadGame } from '#simulation/puzzles/load-game.ts';
 
 export interface MoveSetUp extends StepOnTimeline {
   /** Only a game that is written by hand has this, because it is played on the stage. */

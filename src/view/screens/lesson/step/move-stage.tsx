@@ -2,17 +2,17 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { type MadeMoves, movesOfSolution } from '#content/actions/move.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import { replayOf, replyTo, standingAfter, stepBoard } from '#figures/play/step-play.ts';
-import { useMoveAnnouncer } from '#figures/board/move-list.tsx';
-import { stepStory } from '#figures/timeline/step-story.ts';
-import { TimelineBoard } from '#figures/timeline/timeline-board.tsx';
-import { WhatToTap } from '#figures/timeline/caption.tsx';
-import type { MovePath } from '#puzzles/play.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { useIsSplit } from '#ui/layout/use-media.ts';
+import { lastMoveWords } from '#view/figures/play/last-move-words.ts';
+import { replayOf, replyTo, standingAfter, stepBoard } from '#view/figures/play/step-play.ts';
+import { useMoveAnnouncer } from '#view/figures/board/move-list.tsx';
+import { stepStory } from '#view/figures/timeline/step-story.ts';
+import { TimelineBoard } from '#view/figures/timeline/timeline-board.tsx';
+import { WhatToTap } from '#view/figures/timeline/caption.tsx';
+import type { MovePath } from '#simulation/puzzles/play.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { useIsSplit } from '#view/ui/layout/use-media.ts';
 import { loadSetUp, type MoveSetUp } from './move-set-up.ts';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
 import css from './step.module.css';
@@ -20,7 +20,7 @@ import type { WidgetProps } from './widget.ts';
 
 const NO_MOVES = [] as const;
 
-const loadStageBoard = async () => (await import('#figures/stage/board.tsx')).Board;
+const loadStageBoard = async () => (await import('#view/figures/stage/board.tsx')).Board;
 
 type MoveStageProps = WidgetProps<AskOf<'move'>, MadeMoves> & Pick<StepFrameProps, 'layout'>;
 

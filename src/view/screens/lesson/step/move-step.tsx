@@ -2,7 +2,7 @@
 import { leftOut } from '#base/left-out.ts';
 import type { MadeMoves } from '#content/actions/move.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { Deferred, loadAhead } from '#ui/layout/deferred.tsx';
+import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
 import { StepFrame } from './step-frame.tsx';
 import css from './step.module.css';
 import type { ActionWidget } from './widget.ts';

@@ -1,5 +1,5 @@
 import type { AskOf } from '#content/lessons/step.ts';
-import { Deferred, loadAhead } from '#ui/layout/deferred.tsx';
+import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
 import { StepFrame } from './step-frame.tsx';
 import type { ActionWidget, WidgetProps } from './widget.ts';
 

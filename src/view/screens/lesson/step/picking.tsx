@@ -1,9 +1,9 @@
 /** What the widgets share in which the reader picks one answer with a tap, or marks several and then checks them. */
 import type { StepOption } from '#content/actions/action-rules.ts';
 import { blamedOption, type Picked } from '#content/actions/options.ts';
-import { Prose } from '#figures/prose.tsx';
-import { toggled } from '#ui/answers/checkbox-list.tsx';
-import { Button } from '#ui/controls/button.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { toggled } from '#view/ui/answers/checkbox-list.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
 import type { StepFrameProps } from './step-frame.tsx';
 import type { Answering } from './widget.ts';
 

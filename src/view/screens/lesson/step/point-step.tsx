@@ -1,8 +1,8 @@
 import type { Picked } from '#content/actions/options.ts';
 import { targetsAsOptions } from '#content/actions/point.ts';
 import type { AskOf, Target } from '#content/lessons/step.ts';
-import { PictureView } from '#figures/pictures/picture-view.tsx';
-import type { Look } from '#figures/pictures/targets.tsx';
+import { PictureView } from '#view/figures/pictures/picture-view.tsx';
+import type { Look } from '#view/figures/pictures/targets.tsx';
 import { type Picking, pickingOf } from './picking.tsx';
 import { StepFrame } from './step-frame.tsx';
 import type { ActionWidget, WidgetProps } from './widget.ts';

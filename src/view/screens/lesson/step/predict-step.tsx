@@ -2,16 +2,16 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Picked } from '#content/actions/options.ts';
 import { plainText } from '#content/text/markup.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { useRunPlayer } from '#figures/player/use-run-player.ts';
-import { FootAction } from '#ui/layout/study-foot.tsx';
-import { scrollBehavior } from '#ui/layout/bring-into-view.ts';
-import { Deferred } from '#ui/layout/deferred.tsx';
-import { RunDiagram } from '#figures/player/run-diagram.tsx';
+import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
+import { FootAction } from '#view/ui/layout/study-foot.tsx';
+import { scrollBehavior } from '#view/ui/layout/bring-into-view.ts';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
 import { StepWithOptions } from './step-options.tsx';
 import css from './step.module.css';
 import type { ActionWidget, WidgetProps } from './widget.ts';
 
-const loadRunDialog = async () => (await import('#figures/player/run-dialog.tsx')).RunDialog;
+const loadRunDialog = async () => (await import('#view/figures/player/run-dialog.tsx')).RunDialog;
 
 export const predictWidget: ActionWidget<AskOf<'predict'>, Picked> = { View: PredictStep };
 

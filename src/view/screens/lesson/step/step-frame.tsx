@@ -2,11 +2,11 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useId, useRef } from 'preact/hooks';
 import { isJudged } from '#content/lessons/step-answers.ts';
-import { Prose } from '#figures/prose.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { IconButton } from '#ui/controls/icon-button.tsx';
-import { useFocus } from '#ui/layout/focus.ts';
-import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { useFocus } from '#view/ui/layout/focus.ts';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
 import { usePinnedPicture } from './keep-in-view.ts';
 import css from './step.module.css';
 import { AnswerVerdict, type Judged, MissVerdict } from './verdicts.tsx';

@@ -3,9 +3,9 @@ import { plainText } from '#content/text/markup.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import { textsOfStep } from '#content/lessons/step-answers.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { BookmarkNote } from '#features/notes/bookmark-note.tsx';
-import type { Note } from '#features/notes/note.ts';
-import { Dialog } from '#ui/controls/dialog.tsx';
+import { BookmarkNote } from '#view/features/notes/bookmark-note.tsx';
+import type { Note } from '#view/features/notes/note.ts';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
 
 interface StepNoteProps {
   readonly section: Lesson;

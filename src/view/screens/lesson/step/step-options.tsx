@@ -1,9 +1,9 @@
 import type { StepOption } from '#content/actions/action-rules.ts';
 import type { Picked } from '#content/actions/options.ts';
-import { Prose } from '#figures/prose.tsx';
-import { Choices } from '#ui/answers/option-list.tsx';
-import { TryList } from '#ui/answers/try-list.tsx';
-import { OtherOptions } from '#ui/answers/other-options.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { Choices } from '#view/ui/answers/option-list.tsx';
+import { TryList } from '#view/ui/answers/try-list.tsx';
+import { OtherOptions } from '#view/ui/answers/other-options.tsx';
 import { pickingOf } from './picking.tsx';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
 import { AnswerVerdict, MissVerdict } from './verdicts.tsx';

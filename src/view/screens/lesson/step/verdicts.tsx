@@ -4,8 +4,8 @@ import { useEffect } from 'preact/hooks';
 import type { Mistake } from '#content/actions/action-rules.ts';
 import { rightAnswerOf } from '#content/lessons/step-answers.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { Prose } from '#figures/prose.tsx';
-import { useFocus } from '#ui/layout/focus.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { useFocus } from '#view/ui/layout/focus.ts';
 import { scrollToVerdict } from './keep-in-view.ts';
 
 export interface Answered<Answer> {

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { emptyDraft } from '#features/item/draft.ts';
-import { drawnNumeric } from '#features/item/kinds/numeric.tsx';
+import { emptyDraft } from '#view/features/item/draft.ts';
+import { drawnNumeric } from '#view/features/item/kinds/numeric.tsx';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 
 const item = {
