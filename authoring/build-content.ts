@@ -88,8 +88,9 @@ export const compiledCourse = (course: Course): CompiledCourse => ({
 
 function usesLab(course: Course): boolean {
   const { puzzles, whatIfs, drills, records, referencePages, designs, outages } = course;
-  if ([puzzles, whatIfs, drills, records, referencePages, designs, outages].some((list) => list.length > 0))
+  if ([puzzles, whatIfs, drills, records, referencePages, designs, outages].some((list) => list.length > 0)) {
     return true;
+  }
   const hasMapOrRing = allSections(course).some(({ value }) =>
     blocksOf(value).some(({ kind }) => kind === 'models' || kind === 'hash-ring'),
   );

@@ -63,10 +63,12 @@ const inSection = remembered((section: Section): readonly Paragraph[] => {
 
 /** All texts of a block, including those of a figure or a map. */
 export function textsOfBlock(block: Block): readonly string[] {
-  if (block.kind === 'figure')
+  if (block.kind === 'figure') {
     return [...runsOf(block).flatMap((run) => run.events.map((event) => event.text)), block.outcome];
-  if (block.kind === 'models')
+  }
+  if (block.kind === 'models') {
     return block.models.flatMap(({ name, meaning, history }) => [name, meaning, history.why]);
+  }
   if (block.kind === 'own-words') return [block.prompt, ...block.points.map(({ text }) => text)];
   return block.kind === 'code' ? [...proseOf(block), ...block.lines] : proseOf(block);
 }

@@ -124,10 +124,11 @@ export function chunkGroups(root: string, wanted: typeof chunks): Rolldown.CodeS
   const groups = Object.entries(wanted).map(([name, chunk]) => {
     const [paths = []]: (readonly string[])[] = Object.values(chunk);
     const missing = paths.find((path) => !existsSync(join(root, path)));
-    if (missing !== undefined)
+    if (missing !== undefined) {
       throw new Error(
         `The chunk "${name}" lists ${missing}, which does not exist: correct it in build/chunk-groups.ts.`,
       );
+    }
     const added = (files: readonly string[]): readonly string[] => reachable(files, staticImports, taken);
     const files = new Set(
       'files' in chunk
@@ -172,7 +173,8 @@ function reachable(
 
 function staticImportsIn(root: string): (module: string) => readonly string[] {
   const imports = new Map<string, string[]>();
-  for (const { from, to, isType, isDynamic } of importsIn(root, 'src'))
+  for (const { from, to, isType, isDynamic } of importsIn(root, 'src')) {
     if (!isType && !isDynamic) imports.set(from, [...(imports.get(from) ?? []), to]);
+  }
   return (module) => imports.get(module) ?? [];
 }

@@ -14,7 +14,8 @@ const PURPOSES: Readonly<Record<string, Purpose>> = { draft: 'draft', start: 'se
 export function contentForBuild(root: string, mode: string): ContentForBuild {
   const content = compiledContent(root);
   const { mustStop, report } = verdictOn(content, PURPOSES[mode] ?? 'publish');
-  if (mustStop || content.files.length === 0)
+  if (mustStop || content.files.length === 0) {
     throw new AuthorError(mustStop && report ? report : issueReport(content.issues));
+  }
   return { ...content, report };
 }

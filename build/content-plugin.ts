@@ -97,8 +97,9 @@ const listenersOf = ({ config: { logger }, environments }: ViteDevServer): Liste
     if (before === undefined) return;
     const hasNewStyles = now.styles !== before.styles;
     for (const { moduleGraph } of Object.values(environments)) {
-      for (const [id, module] of moduleGraph.idToModuleMap)
+      for (const [id, module] of moduleGraph.idToModuleMap) {
         if (id === resolvedId || (hasNewStyles && tokensFile.test(id))) moduleGraph.invalidateModule(module);
+      }
     }
     if (hasNewStyles || before.files.length === 0) environments.client.hot.send({ type: 'full-reload' });
     else environments.client.hot.send(CONTENT_CHANGED, hashesOf(now));

@@ -17,8 +17,9 @@ export function main(): number {
     const run = runSimulation(simulation);
     console.log(`\n${simulation.protocol}${simulation.broken === undefined ? '' : `, without ${simulation.broken}`}`);
     const printable = run.ok ? run : upToError(simulation, run.error.path);
-    if (printable?.ok)
+    if (printable?.ok) {
       for (const [index, event] of printable.value.events.entries()) console.log(stepLine(index, event));
+    }
     return run;
   };
   const json = parseJson(decodedFile(file, readFileSync(file)));
@@ -28,8 +29,9 @@ export function main(): number {
   }
   const result = withSimulatedRuns(json.value, printAndRun);
   if (result.ok) return 0;
-  for (const { path, reason } of result.error)
+  for (const { path, reason } of result.error) {
     console.error(`${path}: ${reason.replaceAll(/; (what can: )?|\| /g, '\n    ')}`);
+  }
   return 1;
 }
 

@@ -22,13 +22,15 @@ export function main(root: string): number {
   const { mustStop, report } = verdictOn(findings, 'publish');
   if (report !== null) console.error(report);
   if (course === undefined || mustStop) return 1;
-  for (const { path, text } of raised)
+  for (const { path, text } of raised) {
     if (edits.some(({ file }) => file === path)) writeContent(resolve(root, path), text);
+  }
   for (const { file, value } of edits) console.log(`${file}: ${value.id} is now at revision ${nextMinor(value)}`);
-  if (edits.length > 0)
+  if (edits.length > 0) {
     console.log(
       "That's right for a wording change. A check question with a new answer needs a new id, and a card with a new fact needs a major revision.",
     );
+  }
   const ledger = nextLedger(course);
   writeContent(resolve(root, course.ledger.file), JSON.stringify(ledger));
   console.log(`Released ${Object.keys(ledger).length} ids.`);

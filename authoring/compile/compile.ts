@@ -95,8 +95,9 @@ export function compile(authored: Course): CompiledFiles {
   files.set('reference', referencePages(course));
   const puzzles = provenPuzzles(course);
   if (puzzles.length > 0) files.set('puzzles', puzzleIndex(puzzles));
-  for (const module of new Set(puzzles.map((puzzle) => puzzle.module)))
+  for (const module of new Set(puzzles.map((puzzle) => puzzle.module))) {
     files.set(`puzzles-${module}`, puzzlePages(puzzles, module, course));
+  }
   files.set('drawings', drawingsOf(course));
   files.set('search', searchFile(course));
   files.set('stored-ids', { ids: storedIds(course) });

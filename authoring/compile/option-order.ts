@@ -56,12 +56,13 @@ function stepShuffled(step: Step, seed: string): Step {
 
 function outageShuffled(outage: OutageFile): OutageFile {
   const [causeSeed, remedySeed] = [`${outage.id}:cause`, `${outage.id}:remedy`];
-  if ('frames' in outage)
+  if ('frames' in outage) {
     return {
       ...outage,
       cause: withShuffledOptions(outage.cause, causeSeed),
       remedy: withShuffledOptions(outage.remedy, remedySeed),
     };
+  }
   return {
     ...outage,
     diagnosis: outage.diagnosis && withShuffledOptions(outage.diagnosis, causeSeed),

@@ -37,8 +37,9 @@ function addSourceIds(ids: Set<string>, value: unknown, key = ''): void {
     if (key === 'source' || key === 'sources') ids.add(value);
     else if (value.includes('[@')) for (const id of citationsIn(value)) ids.add(id);
   } else if (Array.isArray(value)) for (const each of value) addSourceIds(ids, each, key);
-  else if (typeof value === 'object' && value !== null)
+  else if (typeof value === 'object' && value !== null) {
     for (const [inner, each] of Object.entries(value)) addSourceIds(ids, each, inner);
+  }
 }
 
 /** Only these fields of an object. Fields that it does not have stay absent. */

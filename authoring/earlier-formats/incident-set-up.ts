@@ -21,12 +21,14 @@ export function incidentSetUp(
 ): Result<SetUp, string> {
   const unknown = faults.find((fault) => !model.faults.some((kind) => kind === fault));
   if (unknown !== undefined) return failed(`This model has no fault “${unknown}”.`);
-  if (faults.includes('lostZone') || faults.length > MOST_FAULTS)
+  if (faults.includes('lostZone') || faults.length > MOST_FAULTS) {
     return failed(`An incident can have up to ${MOST_FAULTS} faults, none of which is a lost zone.`);
+  }
   const settings = checkedSettings(model, { ...assumed, ...reported, ...change });
   if (!settings.ok) return settings;
-  if (!Object.hasOwn(model.searches(settings.value), question))
+  if (!Object.hasOwn(model.searches(settings.value), question)) {
     return failed(`This set-up has no question “${question}”.`);
+  }
   const ruledOut = model.faults.filter((kind) => !faults.includes(kind));
   return ok({ model: model.id, settings: settings.value, ruledOut });
 }

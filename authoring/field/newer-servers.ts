@@ -20,10 +20,11 @@ export function onNewer(name: CondaPackage, runs: Runs): Runs {
     Object.entries(runs).map(([id, play]) => [
       id,
       async (recorder: Recorder): Promise<void> => {
-        if (!isInstalled(name))
+        if (!isInstalled(name)) {
           throw new MissingServerError(
             `it needs ${name} from conda-forge, which is installed when micromamba is on the PATH (https://mamba.readthedocs.io)`,
           );
+        }
         recorder.programFolder = `${folderOf(name)}/bin`;
         await play(recorder);
       },

@@ -43,8 +43,9 @@ export async function main(root: string): Promise<number> {
     if (!isEqual) unequal += 1;
   }
   const all = counted(chosen.length, 'run');
-  if (chosen.length > 0)
+  if (chosen.length > 0) {
     console.log(`\n${all} in ${Math.round(performance.now() / 1000)} s, ${unequal || 'none'} with other facts`);
+  }
   const failed = await tryLists(root, lists.filter(isChosen), values.zsh ? 'zsh' : 'bash');
   const failedBlocks = positionals.length > 0 || values.lists ? 0 : await runBlocks(root, [], values.write);
   return unequal + failed + failedBlocks === 0 ? 0 : 1;
@@ -88,8 +89,9 @@ async function recordRun(
   if (!isWritten) return differences.length === 0;
 
   const { record, homeless } = renewRecord(kept, recorded);
-  for (const text of homeless)
+  for (const text of homeless) {
     console.log(`    This explains a step that no longer exists, so nothing is written: ${text}`);
+  }
   if (homeless.length > 0) return false;
   writeContent(file, JSON.stringify(record));
   return differences.length === 0;

@@ -173,8 +173,9 @@ export class Recorder {
     if (typeof log === 'number') closeSync(log);
     let printed = '';
     child.stdout?.on('data', (data: Buffer) => (printed += data.toString()));
-    if (child.stdout && onLine)
+    if (child.stdout && onLine) {
       createInterface(child.stdout).on('line', (line) => isAnswer(line) && line !== '' && onLine(line));
+    }
     const exited = new Promise<void>((resolve) => child.on('close', () => resolve()));
     this.atTheEnd(() => {
       signalGroup(child, 'SIGKILL');

@@ -9,8 +9,9 @@ export function presentCondition(system: Quoted, condition: Condition): Conditio
   if ('not' in condition) return { not: presentCondition(system, condition.not) };
   if ('breaks' in condition) return { breaks: presentName(system, 'invariant', condition.breaks) };
   const of = presentName(system, 'observation', condition.of);
-  if ('is' in condition && typeof condition.is === 'string')
+  if ('is' in condition && typeof condition.is === 'string') {
     return { is: presentName(system, 'value', condition.is), of };
+  }
   return { ...condition, of };
 }
 

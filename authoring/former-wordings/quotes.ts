@@ -45,8 +45,9 @@ export function presentName(system: Quoted, kind: PhraseKind, quote: string): st
 
 function formerWordings(system: Quoted, kind: PhraseKind, phrase: string): readonly string[] {
   const wordings = new Set([phrase]);
-  for (const { was, now } of rewordingsOf(system, kind).toReversed())
+  for (const { was, now } of rewordingsOf(system, kind).toReversed()) {
     for (const later of Array.from(wordings)) wordings.add(reworded(later, now, was));
+  }
   return [...wordings].slice(1);
 }
 

@@ -106,8 +106,9 @@ function splitIssues(section: Located<Section>, earlier: readonly Section[]): re
   const { splitFrom, steps } = section.value;
   if (splitFrom === undefined) return [];
   const first = earlier.find(({ id }) => id === splitFrom);
-  if (!first?.steps || !steps || first.splitFrom !== undefined)
+  if (!first?.steps || !steps || first.splitFrom !== undefined) {
     return [issueAt(section, 'splitFrom', 'both halves have steps, and the first comes earlier in the same module')];
+  }
   const taken = earlier.filter((each) => each === first || each.splitFrom === splitFrom).flatMap(stepIds);
   return stepIds(section.value)
     .filter((id) => taken.includes(id))

@@ -26,7 +26,7 @@ export const outagesAreWhole: Rule = ({ outages, designs }, known) =>
   });
 
 function formIssues({ value, ...file }: Located<OutageFile>, designs: Course['designs']): readonly ContentIssue[] {
-  if ('frames' in value)
+  if ('frames' in value) {
     return [
       ...asStyle(
         issueIf(value.symptoms.flatMap(citationsIn).length === 0, file, 'symptoms', 'the symptoms cite the report'),
@@ -34,6 +34,7 @@ function formIssues({ value, ...file }: Located<OutageFile>, designs: Course['de
       ...optionIssues(partAt(file, 'cause', value.cause.options)),
       ...optionIssues(partAt(file, 'remedy', value.remedy.options)),
     ];
+  }
   const outage = { ...file, value };
   return [
     ...asStyle(issueIf(citationsIn(value.alert.text).length === 0, file, 'alert.text', 'the alert cites the report')),

@@ -53,8 +53,9 @@ function eventErrors(event: RunEvent, index: number, run: Run, nodes: ReadonlySe
   if (isDown(run, event.from, event.at)) errors.push(['from', `${event.from} has crashed and cannot send`]);
   if (event.isLost === true || event.isUnderWay === true) return errors;
   if (isDown(run, event.to, event.arrives)) errors.push(['to', `${event.to} has crashed, so the message must be lost`]);
-  if (isCut(run, event.from, event.to, event.arrives))
+  if (isCut(run, event.from, event.to, event.arrives)) {
     errors.push(['to', 'the link is cut, so the message must be lost']);
+  }
   return errors;
 }
 

@@ -71,8 +71,9 @@ function partIssues({ writtenFiles }: Course, thing: Located<unknown>, parts: Pa
   return Object.entries(parts).flatMap(([key, [content, entries]]) => {
     const part = valueAt(writtenFiles.get(thing.file), joinedPath(thing.path, key));
     const amount = entries ? ` (${rangeText(entries)})` : '';
-    if (!Array.isArray(part) || !entries)
+    if (!Array.isArray(part) || !entries) {
       return issueIf(part === undefined, thing, key, `add this key, with ${content}${amount}`);
+    }
     return issueIf(
       !isWithin(part.length, entries),
       thing,

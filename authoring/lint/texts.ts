@@ -84,9 +84,10 @@ type Walker = (located: Located<unknown>, found: Parts) => void;
  */
 const walkerOf: (schema: Schema) => Walker = remembered((schema: Schema): Walker => {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault) return walkerOf(schema.unwrap());
-  if (schema instanceof z.ZodArray)
+  if (schema instanceof z.ZodArray) {
     return (located, found) =>
       listOf(located.value).forEach((each, index) => walkInto(schema.element, located, `[${index}]`, each, found));
+  }
   if (schema instanceof z.ZodObject) {
     const fields = Object.entries<Schema>(schema.shape);
     return (located, found) => {
@@ -94,14 +95,16 @@ const walkerOf: (schema: Schema) => Walker = remembered((schema: Schema): Walker
       for (const [key, inner] of fields) walkInto(inner, located, key, fieldOf(located.value, key), found);
     };
   }
-  if (schema instanceof z.ZodRecord)
+  if (schema instanceof z.ZodRecord) {
     return (located, found) =>
       Object.entries(located.value as object).forEach(([key, each]) =>
         walkInto(schema.valueType, located, key, each, found),
       );
+  }
   if (schema instanceof z.ZodDiscriminatedUnion) return unionWalker(schema);
-  if (schema === trap)
+  if (schema === trap) {
     return (located, found) => walkerOf(trap.options[typeof located.value === 'string' ? 0 : 1])(located, found);
+  }
   return schema instanceof z.ZodString ? textWalker(schema) : () => {};
 });
 

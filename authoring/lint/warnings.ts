@@ -80,8 +80,9 @@ const files: Readonly<Record<Source['kind'], string>> = {
 const misfiledSources = ({ sources }: Course): readonly ContentIssue[] =>
   sources.flatMap((source, index) => {
     const { id, kind } = source.value;
-    if (!source.file.endsWith(`/${files[kind]}`))
+    if (!source.file.endsWith(`/${files[kind]}`)) {
       return [issueAt(source, 'kind', `a source of the kind ${kind} belongs in sources/${files[kind]}`)];
+    }
     const before = sources[index - 1];
     return before?.file === source.file && before.value.id > id
       ? [issueAt(source, 'id', `${id} comes before ${before.value.id}, because the ids are in alphabetical order`)]

@@ -74,8 +74,9 @@ function slipsIn(whole: Part): readonly Slip[] {
     if (issue.code === 'unrecognized_keys') return issue.keys.map((key) => unknownKey(part, key));
     if (issue.code === 'custom' && issue.message !== NO_MESSAGE) return [{ keys: part.keys, reason: issue.message }];
     // A pair that lacks a number is wrong as a whole.
-    if (part.value === undefined && typeof part.keys.at(-1) === 'number')
+    if (part.value === undefined && typeof part.keys.at(-1) === 'number') {
       return [wrongValue(partAt(whole, issue.path.slice(0, -1)))];
+    }
     if (part.value === undefined) return [missingKey(part)];
     if (issue.code === 'invalid_union') return unionSlips(part);
     return [valueSlip(part, issue)];
@@ -127,8 +128,9 @@ function unknownKey({ keys, value, schema }: Part, key: string): Slip {
     known.filter((each) => memberOf(value, each) === undefined),
   );
   const unknown = `there is no key ${quoted(key)} here.`;
-  if (nearest === undefined)
+  if (nearest === undefined) {
     return { keys: [...keys, key], reason: `${unknown} The keys are ${allOf(known.map(quoted))}.` };
+  }
   return {
     keys: [...keys, key],
     reason: `${unknown} Did you mean ${quoted(nearest)}?`,
@@ -153,8 +155,9 @@ function amountWords(issue: z.core.$ZodIssueTooSmall | z.core.$ZodIssueTooBig, v
   const limit = Number(isSmall ? issue.minimum : issue.maximum);
   const [including, excluding] = isSmall ? ['at least', 'more than'] : ['at most', 'less than'];
   const bound = issue.inclusive === false ? excluding : including;
-  if (typeof value !== 'string' && !Array.isArray(value))
+  if (typeof value !== 'string' && !Array.isArray(value)) {
     return `must be ${bound} ${limit}, but it is ${String(value)}`;
+  }
   if (value.length === 0 && limit === 1) return 'must not be empty';
   const amount = Array.isArray(value) ? counted(limit, 'entry', 'entries') : counted(limit, 'character', 'characters');
   return `must have ${issue.exact ? 'exactly' : bound} ${amount}, but it has ${value.length}`;

@@ -19,8 +19,9 @@ export function decidedOptions<Option extends Claimed>(
 ): Result<Omit<Option, 'said' | 'unsaid'>[], string> {
   const isClaimed = ({ said, unsaid }: Claimed): boolean => said !== undefined || unsaid !== undefined;
   if (!simulation) return options.some(isClaimed) ? failed('said and unsaid need a simulation') : ok([...options]);
-  if (options.some((option) => !isClaimed(option) || option.isRight !== undefined))
+  if (options.some((option) => !isClaimed(option) || option.isRight !== undefined)) {
     return failed('the simulator decides this answer, so give each option said or unsaid in place of isRight');
+  }
   const run = runSimulation(presentSimulation({ ...simulation, says: undefined }));
   if (!run.ok) return failed(`${run.error.path}: ${run.error.reason}`);
   const sentences = run.value.events.map(({ text }) => text);

@@ -10,8 +10,9 @@ const quotation = /\{record:([a-z0-9-]+)\/([a-z0-9-]+)\}/g;
 export function withQuotedFacts(json: unknown, records: readonly RecordedRun[]): unknown {
   const facts = new Map(records.flatMap(({ id, facts: all }) => all.map((fact) => [`${id}/${fact.id}`, fact.text])));
   const fill = (value: unknown): unknown => {
-    if (typeof value === 'string')
+    if (typeof value === 'string') {
       return value.replaceAll(quotation, (quoted, record, fact) => facts.get(`${record}/${fact}`) ?? quoted);
+    }
     if (Array.isArray(value)) return value.map(fill);
     if (typeof value !== 'object' || value === null) return value;
     return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, fill(each)]));

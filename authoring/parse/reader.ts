@@ -37,10 +37,12 @@ export class Reader {
     const front = files.find((file) => file.path.endsWith('/track.json'));
     this.folder = front?.path.replace(/track\.json$/, '') ?? files[0]?.path.replace(/^([^/]+\/[^/]+\/).*$/, '$1') ?? '';
     this.#files = files.toSorted((one, other) => (one.path < other.path ? -1 : 1));
-    for (const file of this.#files)
+    for (const file of this.#files) {
       if (!file.path.endsWith('.json')) this.ignored.push(misnamedFileIssue(file));
-      else if (!Object.values(formats).some(({ path }) => this.#isAt(path, file)))
+      else if (!Object.values(formats).some(({ path }) => this.#isAt(path, file))) {
         this.#lose(file.path, 'no kind of content belongs at this path');
+      }
+    }
 
     // The queues and the records come first, because any other file may quote them.
     this.#surroundings = { runSimulation, records: [], queues: new Map() };
@@ -68,16 +70,18 @@ export class Reader {
 
   /** For a file that every course has. */
   readNeeded<Value, Entry>(name: string, format: PlacedFormat<Value, Entry>): Located<Entry>[] {
-    if (!this.#files.some((file) => this.#isAt(format.path, file)))
+    if (!this.#files.some((file) => this.#isAt(format.path, file))) {
       this.#lose(this.folder + name, 'the file is missing');
+    }
     return this.read(format);
   }
 
   #readingOf<Value, Entry>(file: ContentFile, format: PlacedFormat<Value, Entry>): Reading<Entry> {
     const { runSimulation } = this.#surroundings;
     const kept = keptReadings.get(file);
-    if (kept?.runSimulation === runSimulation && kept.quotable === this.#quotable)
+    if (kept?.runSimulation === runSimulation && kept.quotable === this.#quotable) {
       return kept.reading as Reading<Entry>;
+    }
     const reading = readFile(file, format, this.#surroundings);
     keptReadings.set(file, { reading, runSimulation, quotable: this.#quotable });
     return reading;

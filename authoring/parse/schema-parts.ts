@@ -22,8 +22,9 @@ function schemaOfMember(schema: Schema, key: PropertyKey): Schema {
   if (schema instanceof z.ZodArray) return schema.element;
   if (schema instanceof z.ZodTuple) return schema.def.items[Number(key)] ?? schema.def.rest ?? z.unknown();
   if (schema instanceof z.ZodRecord) return schema.valueType;
-  if (schema instanceof z.ZodDiscriminatedUnion)
+  if (schema instanceof z.ZodDiscriminatedUnion) {
     return z.union(schema.options.map((option) => schemaOfMember(bare(option), key)));
+  }
   return z.unknown();
 }
 

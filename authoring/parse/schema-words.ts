@@ -15,8 +15,9 @@ export function expectedBy(wrapped: Schema): string {
   const schema = bare(wrapped);
   const values = valuesOf(schema);
   if (values.length > 0) return anyOf(values.map(quoted));
-  if (schema instanceof z.ZodDiscriminatedUnion)
+  if (schema instanceof z.ZodDiscriminatedUnion) {
     return `an object in { } with the key ${quoted(schema.def.discriminator)}`;
+  }
   if (schema instanceof z.ZodUnion) return expectedByAny(schema.options.map(bare));
   if (schema instanceof z.ZodTuple) return expectedByTuple(schema);
   if (schema instanceof z.ZodArray) return `a list in [ ]${membersOf(bare(schema.element))}`;
@@ -40,18 +41,20 @@ export function valuesOf(wrapped: Schema): readonly unknown[] {
 }
 
 function expectedByAny(members: readonly Schema[]): string {
-  if (!members.every((member) => member instanceof z.ZodObject))
+  if (!members.every((member) => member instanceof z.ZodObject)) {
     return members
       .map(expectedBy)
       .filter((words, index, all) => all.indexOf(words) === index)
       .join(', or ');
+  }
   return `an object in { }${members.map(withKeys).join(', or')}`;
 }
 
 function expectedByTuple({ def }: z.ZodTuple): string {
   const items = def.items.map(bare);
-  if (def.rest)
+  if (def.rest) {
     return `a list in [ ]${membersOf(bare(def.rest))} with at least ${counted(items.length, 'entry', 'entries')}`;
+  }
   if (items.length !== 2) return `a list in [ ] of ${items.length} values`;
   if (items.every((item) => item instanceof z.ZodNumber)) return 'a pair of numbers, written like [1, 2]';
   return items.every((item) => item instanceof z.ZodString)
@@ -74,11 +77,13 @@ function withKeys({ shape }: z.ZodObject): string {
 
 /** It continues “but it is”. */
 export function valueWords(value: unknown): string {
-  if (typeof value === 'string')
+  if (typeof value === 'string') {
     return `the text ${quoted(value.length > LONGEST_QUOTE ? `${value.slice(0, LONGEST_QUOTE)}…` : value).replaceAll(/\s/g, ' ')}`;
+  }
   if (typeof value === 'number') return `the number ${value}`;
-  if (Array.isArray(value))
+  if (Array.isArray(value)) {
     return value.length === 0 ? 'an empty list' : `a list of ${counted(value.length, 'entry', 'entries')}`;
+  }
   if (!isObject(value)) return String(value);
   const keys = Object.keys(value);
   return keys.length === 0 ? 'an empty object' : `an object with ${allOf(keys.map(quoted))}`;

@@ -65,14 +65,18 @@ function brokenText(place: Place): string | undefined {
   // A text that lacks its closing quote runs on to the end of the line, or to the opening quote of the next text.
   if (code === 'UnexpectedEndOfString' && /[“”‘’»«][\s,\]}]*$|[”’]\s*:/.test(token.text)) return at(token, CURLY_QUOTE);
   if (/[“”‘’»«][\s\]}]*[,:][\s[{]*"$/.test(previous.text) && touches(place)) return at(token, CURLY_QUOTE);
-  if (previous.text.startsWith('"') && touches(place) && /^[^\s,:\]}]/.test(rest) && !/^"\w+"\s*:/.test(rest))
+  if (previous.text.startsWith('"') && touches(place) && /^[^\s,:\]}]/.test(rest) && !/^"\w+"\s*:/.test(rest)) {
     return at(token, 'a text ends too early; write a quote inside it as \\", or add the closing quote that is missing');
-  if (code === 'UnexpectedEndOfString')
+  }
+  if (code === 'UnexpectedEndOfString') {
     return at(token, 'a text must end on the line where it begins; add its closing quote, or remove the line break');
-  if (code === 'InvalidCharacter')
+  }
+  if (code === 'InvalidCharacter') {
     return at(token, 'a text holds a tab or another control character; replace it with a space');
-  if (code === 'InvalidEscapeCharacter' || code === 'InvalidUnicode')
+  }
+  if (code === 'InvalidEscapeCharacter' || code === 'InvalidUnicode') {
     return at(token, 'a backslash in a text must be written twice, as \\\\, and an apostrophe needs none');
+  }
   return undefined;
 }
 
@@ -96,43 +100,50 @@ function brokenValue(place: Place): string | undefined {
   const { code, token, previous, bracket, rest } = place;
   const followsDigits = /^-?\d/.test(previous.text) && touches(place) && /^[\w.%]/.test(rest);
   const followsDecimalComma = bracket?.text === '{' && previous.text === ',' && touches(place) && /^\d/.test(rest);
-  if (code.includes('Number') || followsDigits || followsDecimalComma || /^[+.]\d/.test(rest))
+  if (code.includes('Number') || followsDigits || followsDecimalComma || /^[+.]\d/.test(rest)) {
     return at(token, 'write a number as in 1200 or 0.5, with a decimal point and without a unit or a leading zero');
+  }
   if (code !== 'InvalidSymbol') return undefined;
-  if (/^[\w$]+"?\s*:/.test(rest) && previous.text !== ':')
+  if (/^[\w$]+"?\s*:/.test(rest) && previous.text !== ':') {
     return at(token, `the key ${token.text} needs double quotes`);
+  }
   if (/^(true|false|null)$/i.test(token.text)) return at(token, `write ${token.text.toLowerCase()} in lower case`);
   if (/^[\p{L}\p{N}]/u.test(rest)) return at(token, `“${token.text}” stands outside a text, which needs double quotes`);
   return at(token, `“${token.text}” does not belong here`);
 }
 
 function brokenBrackets({ code, token, previous, bracket }: Place): string | undefined {
-  if (bracket === undefined)
+  if (bracket === undefined) {
     return code === 'EndOfFileExpected'
       ? at(token, `the JSON has ended in line ${previous.line}, but more follows; remove that, or a bracket before it`)
       : at(token, 'the file must begin with “{”');
+  }
   const closing = bracket.text === '{' ? '}' : ']';
   const unclosed = `the “${bracket.text}” of line ${bracket.line} is still open`;
   if (token.text === '') return at(previous, `the file ends, but ${unclosed}; a “${closing}” is missing`);
   const isWrongClosing = /^[\]}]$/.test(token.text) && token.text !== closing;
   const opensInPlaceOfKey = token.text === '{' && bracket.text === '{' && code !== 'ColonExpected';
-  if (isWrongClosing || opensInPlaceOfKey)
+  if (isWrongClosing || opensInPlaceOfKey) {
     return at(token, `${unclosed} at this “${token.text}”; a “${closing}” is probably missing before it`);
-  if (token.text === ':' && bracket.text === '[')
+  }
+  if (token.text === ':' && bracket.text === '[') {
     return at(token, `${unclosed} at this key; a “]” or a “{” is probably missing before it`);
+  }
   return undefined;
 }
 
 function punctuation({ code, token, previous }: Place): string {
-  if (previous.text === ',' && /^[\]}]$/.test(token.text))
+  if (previous.text === ',' && /^[\]}]$/.test(token.text)) {
     return at(previous, `remove the comma before “${token.text}”`);
+  }
   if (code === 'ColonExpected') return at(previous, `a colon is missing after ${previous.text}`);
   if (previous.text === ':') return at(previous, 'a value is missing after the colon');
   if (token.text === ',') return at(token, 'there is a comma too many');
-  if (code === 'CommaExpected' && token.text !== ':')
+  if (code === 'CommaExpected' && token.text !== ':') {
     return previous.line < token.line
       ? at(previous, 'a comma is missing at the end of the line')
       : at(token, `a comma is missing before ${token.text}`);
+  }
   if (code === 'PropertyNameExpected') return at(token, `a key in double quotes is missing before “${token.text}”`);
   return at(token, `“${token.text}” does not belong here`);
 }

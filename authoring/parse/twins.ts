@@ -39,10 +39,12 @@ function singlesFrom(written: Located<Solved<WrittenSingle>>, runSimulation: Run
   if (!twin) return ok([{ ...written, value: first }]);
 
   const ids = first.options.map(({ id }) => id);
-  if (Object.keys(twin.whys).toSorted().join() !== ids.toSorted().join())
+  if (Object.keys(twin.whys).toSorted().join() !== ids.toSorted().join()) {
     return failed(issueAt(written, 'twin.whys', `it needs a reason for each of ${ids.join(', ')}, and no other`));
-  if ((twin.right === undefined) === (twin.decidedBy === undefined))
+  }
+  if ((twin.right === undefined) === (twin.decidedBy === undefined)) {
     return failed(issueAt(written, 'twin', 'a twin has either right or decidedBy'));
+  }
   const explained = rest.options.map(({ id, text, said, unsaid }) => ({
     id,
     text,
@@ -58,8 +60,9 @@ function numericsFrom(written: Located<Solved<WrittenNumeric>>): Items {
   const { twin, ...first } = written.value;
   if (!twin) return ok([{ ...written, value: first }]);
   const { answer, why, traps } = twin;
-  if (Math.abs(answer - first.answer) <= 2 * first.tolerance)
+  if (Math.abs(answer - first.answer) <= 2 * first.tolerance) {
     return failed(issueAt(written, 'twin.answer', 'no number may be right for both twins'));
+  }
   return paired(written, first, { ...first, answer, why, traps }, twin);
 }
 
@@ -85,8 +88,9 @@ function paired(written: Located<unknown>, first: Twinned, answered: Twinned, ch
     card,
     solution: solved.value,
   };
-  if (answerOf(first) === answerOf(second))
+  if (answerOf(first) === answerOf(second)) {
     return failed(issueAt(written, 'twin', `both twins have the answer “${answerOf(first)}”`));
+  }
   const asTwin = (item: Twinned, asked: Twinned): Twin => ({
     id: item.id,
     ...(change.picture && asked.picture && item.picture && comparedPicture(asked.picture, item.picture)),
@@ -104,8 +108,9 @@ function wordsOfTwin(
   { fact, instead, picture }: ChangedFact,
 ): Result<Pick<Item, 'text' | 'prompt'>, ContentIssue> {
   if (picture && fact === undefined && instead === undefined) return ok({ text, prompt });
-  if (fact === undefined || instead === undefined)
+  if (fact === undefined || instead === undefined) {
     return failed(issueAt(written, 'twin', 'a twin has fact and instead, or a picture, or all three'));
+  }
   const [inText, inPrompt] = [text?.split(fact), prompt.split(fact)];
   const times = (inText?.length ?? 1) + inPrompt.length - 2;
   const where = text === undefined ? 'the prompt' : 'the text or the prompt';

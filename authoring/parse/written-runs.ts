@@ -73,7 +73,8 @@ function drawnEvent(written: z.infer<typeof event>): RunEvent {
   const here = { ...told, node: written.at };
   if ('state' in written) return { kind: KINDS[written.state], ...here };
   if ('clock' in written) return { kind: 'clock', ...here, shows: written.clock };
-  if ('until' in written)
+  if ('until' in written) {
     return { kind: 'span', ...here, label: written.label, until: written.until, isInCharge: written.hasCrown };
+  }
   return { kind: 'local', ...here, label: written.label, tone: written.tone, cells: written.cells };
 }

@@ -16,8 +16,9 @@ const PIXEL_LISTS = ['nodes', 'wires', 'notes', 'bars', 'charts', 'logs', 'cross
 export function changeErrors(before: StepPicture, change: PictureChange): readonly string[] {
   if (!hasKind(before)) return pixelChangeErrors(before, change);
   const misplaced = PIXEL_LISTS.filter((list) => change[list]);
-  if (misplaced.length > 0)
+  if (misplaced.length > 0) {
     return [`a change of a ${before.kind} uses “set”, “add”, “without” and “caption”, but not ${quoted(misplaced[0])}`];
+  }
   const added = changedPicture(before, { ...change, set: {} }) as Picture;
   const unknown = [
     ...(change.without ?? []).flatMap((name) => unknownPart(before, name)),

@@ -94,10 +94,11 @@ function baseErrors(steps: readonly Step[], step: Step): readonly string[] {
   const { picture } = step;
   if (!picture || hasKind(picture)) return [];
   const base = baseOf(steps, step);
-  if (!base)
+  if (!base) {
     return picture.basedOn
       ? [`no earlier step ${picture.basedOn} has a picture`]
       : changeErrors({ meaning: '' }, picture);
+  }
   const before = hasLostBase(steps, base) ? undefined : openingPicture(steps, base);
   const readable = before && wellFormed(before);
   return readable ? changeErrors(readable, picture) : [];
@@ -121,10 +122,11 @@ function targetErrors(opening: StepPicture, target: Target, canBeLaidOut: boolea
   const isDrawn = () =>
     !canBeLaidOut || isTable(opening) || layOut(opening, [opening], [], USUAL_PX).areaOf(target) !== undefined;
   if (!hasKind(opening)) return isDrawn() ? [] : [`the target ${id} is no node and has no place`];
-  if (at ?? size ?? label)
+  if (at ?? size ?? label) {
     return [
       `the target ${quoted(id)} is a part of the picture, so it has no “at”, “size” or “label”. For answers that are only words, use “choose”.`,
     ];
+  }
   const unknown = unknownPart(opening, partOf(target));
   if (unknown.length > 0) return unknown.map((error) => `for the target ${quoted(id)}, ${error}`);
   return isDrawn() ? [] : [`the target ${quoted(id)} names ${quoted(partOf(target))}, which cannot be tapped`];

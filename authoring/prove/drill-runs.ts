@@ -51,8 +51,9 @@ export const searchDrillRuns = (): Readonly<Record<string, StoredRuns>> => ({
 /** The build calls this, so that a site never goes out with drills that disagree with its models. */
 export function assertDrillRunsAreFresh(root: string): void {
   const stored: unknown = JSON.parse(readFileSync(join(root, drillRunsPath), 'utf8'));
-  if (!isDeepStrictEqual(stored, searchDrillRuns()))
+  if (!isDeepStrictEqual(stored, searchDrillRuns())) {
     throw new Error(`The design models no longer agree with ${drillRunsPath}. Run "npm run content:drills".`);
+  }
 }
 
 function runsOf(model: DesignModel, subject: DrillSubject): StoredRuns {

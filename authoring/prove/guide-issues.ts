@@ -23,8 +23,9 @@ export function guideDigest({ system, goal, start, nearMiss, guide }: Round): st
 export function guideNameIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { guide } = located.value;
   if (!guide) return [];
-  if (!hasTimeline(game) && Object.keys(guide).some((key) => key !== 'mistakes'))
+  if (!hasTimeline(game) && Object.keys(guide).some((key) => key !== 'mistakes')) {
     return [issueAt(located, 'guide', 'the guide of a hand-written game can only have mistakes')];
+  }
   const { actions = [], chains = [], mistakes = [], counter = '' } = guide;
   const conditions = [
     ...[...actions, ...chains, ...mistakes].map(({ when }) => when),

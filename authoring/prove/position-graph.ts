@@ -40,14 +40,16 @@ export function positionGraph(play: RoundInPlay, limit: number): PositionGraph |
   for (const from of byKey.values()) {
     if (byKey.size > limit) return undefined;
     if (isGoal(from.state)) from.distance = 0;
-    else
+    else {
       for (const move of system.moves(from.state)) {
         const after = reduce(system.apply(from.state, move));
         const key = game.isWithin(after) || isGoal(after) ? system.key(after) : undefined;
-        if (key !== undefined && !byKey.has(key))
+        if (key !== undefined && !byKey.has(key)) {
           byKey.set(key, { state: after, depth: from.depth + 1, origin: { from, move }, next: [], distance: Infinity });
+        }
         from.next.push(key === undefined ? undefined : byKey.get(key));
       }
+    }
   }
   const positions = [...byKey.values()];
   measureDistances(positions);
@@ -58,10 +60,11 @@ function measureDistances(positions: readonly Position[]): void {
   const sources = new Map<Position | undefined, Position[]>(positions.map((position) => [position, []]));
   for (const from of positions) for (const to of from.next) sources.get(to)?.push(from);
   const queue = positions.filter(({ distance }) => distance === 0);
-  for (const to of queue)
+  for (const to of queue) {
     for (const from of sources.get(to) ?? []) {
       if (from.distance !== Infinity) continue;
       from.distance = to.distance + 1;
       queue.push(from);
     }
+  }
 }

@@ -54,8 +54,9 @@ function truthOf(game: Game, proof: Exclude<ProofResult, { kind: 'unknown' }>, t
     states: proof.states,
     ...(tried.length > 0 && { traps: Object.fromEntries(tried.map((each) => [each.trap.id, each.proof.states])) }),
   };
-  if (proof.kind === 'possible')
+  if (proof.kind === 'possible') {
     return { kind: 'possible', par: proof.path.length, path: [...proof.path], ...searched };
+  }
   const { depth, digest = '' } = proof;
   return { kind: 'impossible', depth, digest, bounds: [...game.bounds], ...searched };
 }

@@ -112,8 +112,9 @@ const says = (node: BoardNode, piece: string): boolean =>
 function endIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { nearMiss, claim, marks = [], evidence = [], causes = [], truth } = located.value;
   if (truth === undefined) return [];
-  if (truth.kind === 'possible' && nearMiss && !claim)
+  if (truth.kind === 'possible' && nearMiss && !claim) {
     return [issueAt(located, 'nearMiss', 'this round can be solved')];
+  }
   const { replay } = replayAll(game.system, truth.kind === 'possible' ? truth.path : nearMissOf(game, located.value));
   const { state, senders, refused } = finalBoard(game, replay, evidence);
   const { nodes, messages } = state;
@@ -135,12 +136,14 @@ function pathIssues(located: Located<Round>, game: Game): readonly ContentIssue[
   const { goal, parts, why = [], truth } = located.value;
   if (truth?.kind !== 'possible') return [];
   if (conditionErrors(goal, game, game.system.init()).length > 0) return [];
-  if (truth.path.length !== truth.par || !reaches(game, goal, truth.path))
+  if (truth.path.length !== truth.par || !reaches(game, goal, truth.path)) {
     return [issueAt(located, 'truth', 'its path does not lead to the goal; run npm run prove')];
+  }
   const { states } = replayAll(game.system, truth.path).replay;
   const open = (index: number) => parts.filter(({ when }) => !testOf(when, game)(states.at(index)));
-  if (open(-1).length > 0 || (parts.length > 0 && open(0).length === 0))
+  if (open(-1).length > 0 || (parts.length > 0 && open(0).length === 0)) {
     return [issueAt(located, 'parts', 'all of them must hold when the goal is reached, and not all at the start')];
+  }
   const sentences = moveSentences(game, truth.path);
   const reason = `no move of the shortest solution says this; its moves: ${sentences.join('; ')}`;
   return why.flatMap(({ of }, index) => asFlaw(issueIf(!sentences.includes(of), located, `why[${index}].of`, reason)));

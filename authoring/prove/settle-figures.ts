@@ -36,10 +36,11 @@ function resultOf(claim: FigureClaim): FigureResult {
 export function resultErrors(claim: FigureClaim, result: FigureResult | undefined): readonly string[] {
   if (result?.fingerprint !== fingerprintOf(claim)) return ['the figure or its protocol has changed since the search'];
   if (result.kind === 'unknown') return ['the search gave up, so ask a smaller question'];
-  if (result.kind === 'holds')
+  if (result.kind === 'holds') {
     return claim.simulation.breaks === undefined
       ? evidenceErrors(claim, result)
       : ['the search denies what the figure shows'];
+  }
   const end = replayed(claim.example, result.run);
   return end && isHarmful(claim.example)(end.world) ? [] : ['the stored run breaks nothing'];
 }

@@ -28,9 +28,11 @@ export function settleGuides(puzzle: Puzzle, options: Options): SettledGuides {
   const isWanted = ({ id, guide }: Round): boolean => guide !== undefined && id === (options.only ?? id);
   const checks = rounds.map((round) => (isWanted(round) ? checkAndPrint(puzzle, round, options) : undefined));
   const isSound = rounds.every((round, index) => !isWanted(round) || checks[index]?.proof);
-  if (isSound && options.only === undefined)
-    for (const entry of unusedIn(rounds, checks))
+  if (isSound && options.only === undefined) {
+    for (const entry of unusedIn(rounds, checks)) {
       console.error(`\n${puzzle.id}, never used in any round: ${JSON.stringify(entry)}`);
+    }
+  }
   return { proofs: checks.map((check) => check?.proof), isSound };
 }
 

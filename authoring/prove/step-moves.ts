@@ -68,8 +68,9 @@ export const missOf = remembered((ask: AskOf<'move'>): Miss => {
     for (const { index, sentence } of stepBoard(play, made).moves) {
       const standing = standingAfter(play, [...made, index]);
       if (standing === 'open') open.push([...way, { index, sentence }]);
-      else if (standing !== 'won')
+      else if (standing !== 'won') {
         return { moves: [...way, { index, sentence }], reply: replyTo(play, [...made, index]) };
+      }
     }
   }
   return { moves: [] };

@@ -30,8 +30,9 @@ export function withQuotedQueues(
   };
   const fill = (value: unknown, path: string): unknown => {
     if (Array.isArray(value)) return value.map((each, index) => fill(each, `${path}[${index}]`));
-    if (typeof value === 'object' && value !== null)
+    if (typeof value === 'object' && value !== null) {
       return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, fill(each, joinedPath(path, key))]));
+    }
     if (typeof value !== 'string') return value;
     const [, id, name] = ONLY_A_QUOTATION.exec(value) ?? [];
     if (id && name && KEY_OF_NUMBERS.test(path)) return valueOf(id, name, path, true);

@@ -61,15 +61,17 @@ function thingIssues(thing: Released, ledger: Ledger, tombstones: ReadonlySet<st
   const revision = revisionOf(value);
   const reasons: string[] = [];
   if (tombstones.has(value.id)) reasons.push(`the id ${value.id} has a tombstone and must not be used again`);
-  if (majorOf(value) > 1 && value.revReason === undefined)
+  if (majorOf(value) > 1 && value.revReason === undefined) {
     reasons.push(`revision ${revision} starts the ${kind} again, so revReason must say why`);
+  }
   const before = ledger[value.id];
   if (before !== undefined) {
     const order = compareRevisions(revision, before.rev);
     if (before.kind !== kind) reasons.push(`the id ${value.id} was released as a ${before.kind}`);
     if (order < 0) reasons.push(`revision ${revision} is below ${before.rev}, which was released`);
-    if (isEditedUnmarked(thing, ledger))
+    if (isEditedUnmarked(thing, ledger)) {
       reasons.push(`it was edited since revision ${before.rev} was released; ${adviceOnEdit(thing)}`);
+    }
   }
   return reasons.map((reason) => issueAt(thing, 'rev', reason));
 }
@@ -77,10 +79,12 @@ function thingIssues(thing: Released, ledger: Ledger, tombstones: ReadonlySet<st
 /** The digest cannot tell a new wording from a new answer, so the author has to. */
 function adviceOnEdit({ kind, value }: Released): string {
   const minor = 'raise rev, or let npm run content:release do it';
-  if (kind === 'item')
+  if (kind === 'item') {
     return `if its facts or its answer have changed, give it a new id and the old id a tombstone, and otherwise ${minor}`;
-  if (kind === 'card')
+  }
+  if (kind === 'card') {
     return `if its fact has changed, set rev to ${majorOf(value) + 1}.0 with a revReason, so that it is learnt again, and otherwise ${minor}`;
+  }
   return minor;
 }
 

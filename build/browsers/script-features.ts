@@ -90,8 +90,9 @@ function usesIn({ file, code }: Script, own: Readonly<Record<'variables' | 'prop
     MemberExpression: (node) => {
       if (node.optional) add(uses.tested, lastName(node.object));
       const [object, property] = [variableName(node.object), propertyName(node)];
-      if (object !== undefined && property !== undefined)
+      if (object !== undefined && property !== undefined) {
         uses.globals.add(globalObjects.has(object) ? property : `${object}.${property}`);
+      }
     },
   }).visit(parseSync('module.js', code).program);
   return uses;
@@ -128,11 +129,12 @@ function methodLackedBy(name: string): string | undefined {
   if (!methods) {
     methods = new Map();
     const { api, javascript } = compatData();
-    for (const owner of [...Object.values(javascript.builtins ?? {}), ...Object.values(api)])
+    for (const owner of [...Object.values(javascript.builtins ?? {}), ...Object.values(api)]) {
       for (const [key, feature] of Object.entries(owner)) {
         const member = key.replace(/_static$/, '');
         if (!methods.has(member) || methods.get(member) !== undefined) methods.set(member, lackedBy(feature, 'script'));
       }
+    }
   }
   return methods.get(name);
 }

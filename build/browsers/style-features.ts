@@ -82,9 +82,11 @@ export function styleFindings(file: string, css: string): Finding[] {
     const uses: Use[] = [];
     if (node.type === 'atrule') uses.push([`@${node.name}`, featureAt('css', 'at-rules', node.name)]);
     if (node.type === 'atrule' && node.name === 'media') uses.push(...usesInMedia(node.params));
-    if (node.type === 'rule')
-      for (const [name, bare = ''] of node.selector.matchAll(/::?([a-z][a-z-]*)/g))
+    if (node.type === 'rule') {
+      for (const [name, bare = ''] of node.selector.matchAll(/::?([a-z][a-z-]*)/g)) {
         uses.push([name, featureAt('css', 'selectors', bare)]);
+      }
+    }
     if (node.type === 'decl' && !hasFallback(node)) uses.push(...usesIn(node));
     const report = ([feature, data, advice = ADVICE]: Use, language: 'css' | 'script'): void => {
       const browser = lackedBy(data, language);
@@ -138,12 +140,13 @@ function usesInMedia(conditions: string): Use[] {
     `@media (${name})`,
     featureAt('css', 'at-rules', 'media', name),
   ]);
-  if (/[<>](?!=)|\b(not|or)\s*\(/.test(conditions))
+  if (/[<>](?!=)|\b(not|or)\s*\(/.test(conditions)) {
     uses.push([
       '@media with “<”, “>”, “not” or “or”',
       featureAt('css', 'at-rules', 'media', 'or_syntax'),
       MEDIA_ADVICE,
     ]);
+  }
   return uses;
 }
 

@@ -45,8 +45,9 @@ export function testPlan(
   reworded: readonly string[],
 ): TestPlan {
   const hasChanged = (pattern: RegExp): boolean => changed.some((file) => pattern.test(file));
-  if (configuration.some(hasChanged))
+  if (configuration.some(hasChanged)) {
     return { unaffected: [], postponed: [], filesOf: {}, releaseParts: allReleaseParts };
+  }
 
   const affected = affectedFiles(modules, changed);
   const existing = modules.map(({ file }) => file);
@@ -65,18 +66,21 @@ export function testPlan(
   );
   if (![...nearChanges].some(isCode)) unaffected.push(...checksOfCode);
   if (!affected.has('build/check-content.ts')) unaffected.push('content');
-  if (!setUpOfTests.some((file) => affected.has(file)))
+  if (!setUpOfTests.some((file) => affected.has(file))) {
     limit(
       'source',
       existing.filter((file) => isQuickTest(file) && affected.has(file)),
     );
+  }
 
   // Nearly every change reaches the built site, so its steps run only for changes to the build or to their own tests.
   const postponed: string[] = [];
-  if (!hasChanged(/^(build\/|public\/|tests\/site\/|index\.html$|vite\.config\.ts$)/))
+  if (!hasChanged(/^(build\/|public\/|tests\/site\/|index\.html$|vite\.config\.ts$)/)) {
     postponed.push('build', 'what is shipped');
-  if (!hasChanged(/^tests\/e2e\/(support\/|learning-loop\.spec\.ts$|playwright\.config\.ts$)/))
+  }
+  if (!hasChanged(/^tests\/e2e\/(support\/|learning-loop\.spec\.ts$|playwright\.config\.ts$)/)) {
     postponed.push('end to end: the learning loop');
+  }
   const beyondWording = changed.filter((file) => !reworded.includes(file));
   return { unaffected, postponed, filesOf, releaseParts: affectedReleaseParts(modules, beyondWording) };
 }

@@ -47,8 +47,9 @@ export function liveContent(root: string, { onCompiled, onVerdict }: Listeners):
   });
   checker.on('exit', () => {
     state = 'checking';
-    if (!checker.killed)
+    if (!checker.killed) {
       onVerdict({ report: 'The content check has stopped, so restart the server.', isCompiled: false });
+    }
   });
 
   return {

@@ -18,8 +18,9 @@ export function licencePlugins(root: string): LicencePlugins {
       apply: 'build',
       applyToEnvironment: ({ config }) => config.consumer === 'client',
       generateBundle(_, bundle) {
-        for (const output of Object.values(bundle))
+        for (const output of Object.values(bundle)) {
           for (const id of output.type === 'chunk' ? output.moduleIds : output.originalFileNames) bundled.add(id);
+        }
       },
     },
     write: {

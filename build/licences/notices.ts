@@ -30,8 +30,9 @@ function noticeOf(root: string, folder: string): string {
     .toSorted()
     .map((file) => join(folder, file));
   if (supplied) files.push(join(root, supplied));
-  if (files.length === 0)
+  if (files.length === 0) {
     throw new Error(`${name} is bundled but has no licence file. Supply its licence in build/licences/notices.ts.`);
+  }
   const text = files.map(textOf).join('\n\n');
   // Vite goes on to list its own dependencies, which only run during the build.
   const shipped = name === 'vite' ? text.replace(/\s*# Licenses of bundled dependencies[^]*/, '') : text;

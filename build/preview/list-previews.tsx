@@ -111,8 +111,9 @@ function figureIn({ content, section }: LessonData, block: Experiment, services:
       </div>
     );
   };
-  if (block.kind !== 'figure')
+  if (block.kind !== 'figure') {
     return { ...preview, states: () => [[block.kind === 'models' ? 'The map' : 'The ring', after()]] };
+  }
   const { options, answer } = block.prediction;
   return {
     ...preview,

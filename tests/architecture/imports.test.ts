@@ -35,10 +35,11 @@ function brokenRule({ from, to, isType }: Omit<Import, 'isDynamic'>): string | n
   }
   if (other === folder || to.startsWith('virtual:') || (to.startsWith('node:') && folder === 'authoring')) return null;
   const { imports: allowed, importsTypes = [] } = folders[folder]!;
-  if (other !== undefined)
+  if (other !== undefined) {
     return allowed.includes(other) || (isType && importsTypes.includes(other))
       ? null
       : `${folder} may not import ${other}`;
+  }
   const name = /^(@[^/]+\/)?[^/]*/.exec(to)?.[0] ?? to;
   return packages[name]?.includes(folder) ? null : `${folder} may not import ${name}`;
 }
@@ -48,8 +49,9 @@ const foldersIn = (path: string) =>
 
 test('src holds the six layers, and every folder of a layer has its rules', () => {
   expect(foldersIn('src').toSorted()).toEqual(Object.keys(layers).toSorted());
-  for (const layer of ['simulation', 'study', 'device', 'view'] as const)
+  for (const layer of ['simulation', 'study', 'device', 'view'] as const) {
     expect(new Set(readdirSync(`src/${layer}`))).toEqual(new Set(layers[layer]));
+  }
   expect(Object.keys(folders)).toEqual([...Object.values(layers).flat(), 'authoring']);
 });
 

@@ -9,8 +9,9 @@ const imports = ['src', 'authoring', 'build', 'tests/e2e/support'].flatMap((fold
 /** The files and packages that are loaded at once with these files. */
 function loadedWith(...entries: readonly string[]): readonly string[] {
   const loaded = new Set(entries);
-  for (const file of loaded)
+  for (const file of loaded) {
     for (const { from, to, isType, isDynamic } of imports) if (from === file && !isType && !isDynamic) loaded.add(to);
+  }
   return [...loaded];
 }
 

@@ -63,8 +63,9 @@ describe('what this course promises beyond the content format', () => {
     ({ id }) => {
       const module = course.modules.find((each) => each.module.value.id === id)!.module.value;
       expect(module.objectives.length).toBeGreaterThanOrEqual(4);
-      for (const part of ['covers', 'mistakes', 'didYouKnow', 'furtherReading', 'questions'] as const)
+      for (const part of ['covers', 'mistakes', 'didYouKnow', 'furtherReading', 'questions'] as const) {
         expect(module[part]?.length, part).toBeGreaterThan(0);
+      }
     },
   );
 
@@ -212,11 +213,12 @@ describe('the course contains everything that was fixed in advance', () => {
   test.each(questions)('“$text” has examples, traps, links and an answer in every worked example', (question) => {
     expect(question.examples.length).toBeGreaterThanOrEqual(2);
     for (const list of [question.traps, question.links, question.concepts]) expect(list).not.toEqual([]);
-    for (const { value } of course.workedExamples)
+    for (const { value } of course.workedExamples) {
       expect(
         value.answers.map((each) => each.question),
         value.id,
       ).toContain(question.id);
+    }
   });
 
   test.each(questions)('“$text” is quoted in the prompt or the answer of a card', ({ text }) => {
@@ -226,8 +228,9 @@ describe('the course contains everything that was fixed in advance', () => {
 
   test('no count of the questions is shown beside their table, so that an author can add one', () => {
     const closing = allSections(course).find(({ value }) => value.id === track.closingSection)?.value;
-    for (const text of [track.questionsIntro, closing?.title, closing?.takeaway])
+    for (const text of [track.questionsIntro, closing?.title, closing?.takeaway]) {
       expect(text).not.toMatch(/\b(six|6)\b/i);
+    }
   });
 
   test('the books and papers, by title and author', () => {

@@ -37,10 +37,11 @@ test('a result is stale once the bounds or the protocol have changed', () => {
   for (const changed of [
     { ...example, within: () => true },
     { ...example, config: { ...example.config, protocol } },
-  ])
+  ]) {
     expect(resultErrors({ ...proven, example: changed }, results[proven.key])).toEqual([
       'the figure or its protocol has changed since the search',
     ]);
+  }
 });
 
 test('a figure that has been edited does not get the answer to its old question', () => {

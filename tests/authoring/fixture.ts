@@ -576,8 +576,9 @@ export function deepen(fixture: Fixture): void {
   const id = 'in-the-fog';
   const [card] = fixture.cards;
   const [, asked] = fixture.items;
-  if (card === undefined || asked?.kind !== 'single')
+  if (card === undefined || asked?.kind !== 'single') {
     throw new Error('The fixture has no card or no question to copy.');
+  }
   fixture.module.deeper = [id];
   fixture.deeper.push({ ...soundSection(), id, title: 'In the fog', recall: ['fog-hides', 'fog-lifts'] });
   const paragraph = `${id}#two-are-enough`;

@@ -14,8 +14,9 @@ describe('the maps of consistency models', () => {
   test('exist', () => expect(maps.length).toBeGreaterThan(0));
 
   test('contain only models that have a checker', () => {
-    for (const { models } of maps)
+    for (const { models } of maps) {
       expect(models.filter(({ id }) => !checkedModels.has(id)).map(({ id }) => id)).toEqual([]);
+    }
   });
 
   test.each(maps.flatMap(({ models }) => models.map((model) => ({ ...model, models }))))(

@@ -40,8 +40,9 @@ test.each<Edit>([
 
 test('a strict course has to write what this one leaves out', () => {
   const { errors } = checked(strict);
-  for (const key of ['hook', 'path.end', 'books', 'objectives', 'ask', 'items[0].style', 'items[0].options'])
+  for (const key of ['hook', 'path.end', 'books', 'objectives', 'ask', 'items[0].style', 'items[0].options']) {
     expect(errors).toContainEqual(expect.stringContaining(`.json: ${key}: `));
+  }
 });
 
 test.each<readonly [string, Edit]>([

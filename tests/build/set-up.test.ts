@@ -77,8 +77,9 @@ test.each([0, 1])('the tests log npm’s output, and print it only after a failu
 test('the package declares the versions that Vite and Rolldown declare', () => {
   const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'));
   const { engines } = JSON.parse(readFileSync('package.json', 'utf8'));
-  for (const name of ['', 'node_modules/vite', 'node_modules/rolldown'])
+  for (const name of ['', 'node_modules/vite', 'node_modules/rolldown']) {
     expect(packages[name].engines).toEqual(engines);
+  }
   // If this range changes, so must the set-up and the documents.
   expect(engines.node).toBe('^20.19.0 || >=22.12.0');
 });

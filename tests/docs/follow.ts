@@ -76,8 +76,9 @@ export async function follow(copy: string, document: string): Promise<void> {
 async function followBlock(copy: string, block: CodeBlock, printed: string): Promise<string> {
   applySample(copy, block);
   const lines = block.text.trimEnd().split('\n');
-  if (block.language === 'text')
+  if (block.language === 'text') {
     for (const line of lines) if (line.trim() !== '…') expect(printed, 'what the commands print').toContain(line);
+  }
   if (block.language !== 'sh') return '';
   const outputs = [];
   for (const command of lines) {

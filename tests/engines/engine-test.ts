@@ -37,9 +37,11 @@ export const test = base.extend<EngineOptions & EngineFixtures>({
         devices.push(device);
         return device;
       });
-      if (testInfo.status !== testInfo.expectedStatus)
-        for (const [index, { picture }] of devices.entries())
+      if (testInfo.status !== testInfo.expectedStatus) {
+        for (const [index, { picture }] of devices.entries()) {
           await writeFile(testInfo.outputPath(`device-${index + 1}.png`), await picture());
+        }
+      }
     } finally {
       for (const { closeBrowser } of devices) await closeBrowser();
       await removeProfiles(folder);

@@ -36,8 +36,9 @@ export interface Screen {
 
 export function createScreen(browser: () => EngineBrowser): Screen {
   const withLibrary = async () => {
-    if (!(await browser().evaluate<boolean>(`'TestingLibraryDom' in window`)))
+    if (!(await browser().evaluate<boolean>(`'TestingLibraryDom' in window`))) {
       await browser().evaluate(`(() => {${library}})()`);
+    }
   };
   const evaluate = <Value>(expression: string) => browser().evaluate<Value>(expression);
   const has = async (role: Role, name: string | RegExp) => {

@@ -50,7 +50,7 @@ const scenes = [
 /** The scenes of one route show the same screen in different states. */
 const screenOf = ({ path }: Scene): string => matchRoute(`/${path.replace(/[?#].*/, '')}`)?.route.path ?? 'no page';
 
-for (const [scene, details] of walk(scenes, (each) => [screenOf(each)]))
+for (const [scene, details] of walk(scenes, (each) => [screenOf(each)])) {
   test(
     `axe finds no violations in ${scene.name}, and it does not scroll sideways`,
     details,
@@ -61,6 +61,7 @@ for (const [scene, details] of walk(scenes, (each) => [screenOf(each)]))
       });
     },
   );
+}
 
 let course: Promise<Course> | undefined;
 

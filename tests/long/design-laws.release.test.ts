@@ -50,8 +50,9 @@ test.each(models)('a remembered search of $id agrees with a fresh one', { timeou
   // Neighbours in the list differ in their last settings, and the others may meet what the laws have remembered.
   const all = offeredSettings(model);
   const stride = Math.ceil(all.length / sampleOrWhole(2, 40));
-  for (const settings of all.filter((_, index) => (index + (stride >> 1)) % stride < 4))
+  for (const settings of all.filter((_, index) => (index + (stride >> 1)) % stride < 4)) {
     expect(countsOf(createHarmFinder, settings), JSON.stringify(settings)).toEqual(
       countsOf(createFreshFinder, settings),
     );
+  }
 });

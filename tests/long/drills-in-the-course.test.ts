@@ -19,8 +19,9 @@ test.each(['5.1', '5.2', '5.3'])(
     for (let seed = 0; seed < 200; seed++) {
       const { items } = startAttempt(bank, [], seed, 0);
       expect(new Set(items.flatMap((item) => parseDrillId(item, bank.drills)?.family ?? [])).size).toBe(2);
-      for (const objective of bank.objectives)
+      for (const objective of bank.objectives) {
         expect(items.filter((item) => headOf(item, bank)?.objective === objective.id)).toHaveLength(2);
+      }
     }
   },
 );

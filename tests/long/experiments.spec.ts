@@ -32,8 +32,9 @@ async function goOffline(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '');
   await installed(page);
-  for (const module of ['5.1', '5.2', '5.3'])
+  for (const module of ['5.1', '5.2', '5.3']) {
     await expect.poll(async () => (await keptFiles(page)).join()).toContain(`deeper-${module}`);
+  }
   await page.context().setOffline(true);
 }
 
@@ -64,12 +65,13 @@ const plays = ['5.1', '5.2', '5.3']
   .map((experiment, index) => ({ experiment, by: index % 2 === 0 ? 'touch' : 'keyboard' }));
 const kindsOf = ({ experiment, by }: (typeof plays)[number]) => [`${runsOf(experiment.figure).length} runs by ${by}`];
 
-for (const [{ experiment, by }, details] of walk(plays, kindsOf))
+for (const [{ experiment, by }, details] of walk(plays, kindsOf)) {
   lookingTest(`the figure ${experiment.path} works by ${by} and as text`, details, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await playExperiment(page, experiment, by === 'touch' ? touch : press);
     expect(await violationsOn(page, { resultTypes: ['violations'] })).toEqual([]);
   });
+}
 
 test('offline, a large question has its answer ready, and the device finds what can happen in a small one', async ({
   page,

@@ -44,7 +44,7 @@ for (const release of [
   extraStepsRelease,
   importsRelease,
   stepsRelease,
-])
+]) {
   test.describe(release.id, release === lastRelease ? {} : olderReleases, () => {
     test.skip(lacksHistory(release.id), 'The history does not have the release.');
     test.use({
@@ -57,9 +57,11 @@ for (const release of [
     });
 
     test('the installed release updates to this version, which works offline', ({ page }) => updateAndGoOn(page));
-    if (release === decksRelease)
+    if (release === decksRelease) {
       test('a prose section that was half read resumes as an article', ({ page }) => resumeArticle(page));
+    }
   });
+}
 
 async function updateAndGoOn(page: Page): Promise<void> {
   const context = page.context();
@@ -115,8 +117,9 @@ async function resumeArticle(page: Page): Promise<void> {
   await answerAnyhow(page);
   for (const _ of [2, 3]) await turnPage(page);
   await page.locator('input[value=waits]').check();
-  for (const name of ['Run it', 'Continue', 'Next', 'Bookmark a paragraph', 'Bookmark this paragraph'])
+  for (const name of ['Run it', 'Continue', 'Next', 'Bookmark a paragraph', 'Bookmark this paragraph']) {
     await press(name);
+  }
   await page.getByLabel('Your note').fill('Ours is 1');
   await page.getByLabel('Your note').blur();
   await expect

@@ -23,7 +23,7 @@ const plays = ['5.1', '5.2', '5.3']
 const kindsOf = ({ puzzle, width }: (typeof plays)[number]): readonly string[] =>
   puzzle.rounds.flatMap((round) => [`${gameOf(round).names.length} machines`, `${round.truth.kind} at ${width} px`]);
 
-for (const [{ puzzle, width }, details] of walk(plays, kindsOf))
+for (const [{ puzzle, width }, details] of walk(plays, kindsOf)) {
   test(`at ${width} px, nothing overlaps in ${puzzle.id}, and its moves are in reach`, details, async ({ page }) => {
     await page.setViewportSize({ width, height: 740 });
     for (const round of puzzle.rounds) {
@@ -35,3 +35,4 @@ for (const [{ puzzle, width }, details] of walk(plays, kindsOf))
       expect.soft(tally.flaws).toEqual([]);
     }
   });
+}

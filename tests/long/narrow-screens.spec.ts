@@ -8,17 +8,19 @@ import { keysOf, walk } from '../e2e/support/walk.ts';
 
 test.use({ viewport: { width: 320, height: 568 } });
 
-for (const [{ id, name }, details] of walk(conceptPages().concepts, keysOf))
+for (const [{ id, name }, details] of walk(conceptPages().concepts, keysOf)) {
   test(`the concept ${id} does not scroll sideways`, details, async ({ page }) => {
     await open(page, `concepts/${id}/`);
     await expect(page.getByRole('heading', { level: 1, name, exact: true })).toBeVisible();
     await page.evaluate(() => document.querySelectorAll('details').forEach((fold) => (fold.open = true)));
     expect(await overflow(page)).toEqual([]);
   });
+}
 
-for (const [{ id }, details] of walk(records, (run) => [run.system, ...[run, ...run.steps].flatMap(keysOf)]))
+for (const [{ id }, details] of walk(records, (run) => [run.system, ...[run, ...run.steps].flatMap(keysOf)])) {
   test(`the recorded run ${id} does not scroll sideways`, details, async ({ page }) => {
     await open(page, `learn/records/${id}/`);
     await expect(page.getByText(/^Seen on /).first()).toBeVisible();
     expect(await overflow(page)).toEqual([]);
   });
+}

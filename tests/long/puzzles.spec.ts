@@ -28,21 +28,23 @@ async function solve(page: Page, round: ProvenRound): Promise<void> {
 }
 
 async function playPuzzle(page: Page, { id, rounds }: ProvenPuzzle): Promise<void> {
-  for (const round of rounds)
+  for (const round of rounds) {
     await test.step(`${id}, ${round.id}`, async () => {
       await openByLink(page, id, round, gameOf(round));
       await (round.truth.kind === 'possible' ? solve(page, round) : refute(page, round));
     });
+  }
   expect.soft(await violationsOn(page, { resultTypes: ['violations'] }), id).toEqual([]);
 }
 
 const puzzles = ['5.1', '5.2', '5.3'].flatMap(puzzlesOf);
 const withBothEndings = puzzles.filter(({ rounds }) => new Set(rounds.map(({ truth }) => truth.kind)).size > 1);
 
-for (const puzzle of sampleOrWhole(withBothEndings.slice(0, 1), puzzles))
+for (const puzzle of sampleOrWhole(withBothEndings.slice(0, 1), puzzles)) {
   test(`${puzzle.id} can be solved offline with the keyboard`, async ({ page, context }) => {
     await open(page, 'puzzles/');
     await installed(page);
     await context.setOffline(true);
     await playPuzzle(page, puzzle);
   });
+}

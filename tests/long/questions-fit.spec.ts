@@ -108,13 +108,15 @@ const drills = modules.flatMap((module) =>
 );
 
 // The longest questions of a module come first, so they are the ones that stand for their kinds.
-for (const [{ module, item }, details] of walk(questions, (each) => [`${each.module} ${each.item.kind}`]))
+for (const [{ module, item }, details] of walk(questions, (each) => [`${each.module} ${each.item.kind}`])) {
   test(`the question ${item.id} fits a phone`, details, ({ page }) => expectToFit(page, module, item));
+}
 
-for (const [{ module, family, level }, details] of walk(drills, (each) => [`${each.module} ${each.level}`]))
+for (const [{ module, family, level }, details] of walk(drills, (each) => [`${each.module} ${each.level}`])) {
   test(`the longest drill of ${family.id} at level ${level} fits a phone in check ${module}`, details, ({ page }) =>
     expectToFit(page, module, longestDrill(family, level)),
   );
+}
 
 const withTwoLastOptions = modules
   .flatMap((module) => checkBank(module).items.map((item) => ({ module, item })))

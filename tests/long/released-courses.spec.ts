@@ -141,18 +141,20 @@ test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCourses, () => {
   for (const [form, address] of [
     ['told in frames', 'outages/zalando-2019/'],
     ['written as an incident of a design model', 'design/incidents/twilio-2013/'],
-  ] as const)
+  ] as const) {
     test(`its outage that is ${form} can be finished`, async ({ page }) => {
       await open(page, address);
       await playOutage(page);
       await page.getByRole('link', { name: 'All outages' }).click();
       await expect(page.getByRole('link', { name: /✓ finished/ })).toHaveCount(1);
     });
+  }
 });
 
-for (const release of releases.filter((each) => each !== FIRST_RELEASE && each !== RELEASE_WITH_STEPS))
+for (const release of releases.filter((each) => each !== FIRST_RELEASE && each !== RELEASE_WITH_STEPS)) {
   test.describe(`the course of ${release}`, otherCourses, () => {
     serveCourseOf(release);
 
     test('its first section can be read to the end', ({ page }) => readSection(page));
   });
+}

@@ -48,8 +48,9 @@ const MOST_OPENERS = 2;
 
 async function makeMove(page: Page, index: number, handle: Handle, tap: (target: Locator) => Promise<void>) {
   const button = page.locator(`[data-makes="${index}"]`);
-  for (let count = 0; count < MOST_OPENERS && (await button.count()) === 0; count++)
+  for (let count = 0; count < MOST_OPENERS && (await button.count()) === 0; count++) {
     await tap(await openerOf(page, handle));
+  }
   await tap(button.last());
 }
 
@@ -87,8 +88,9 @@ export async function playByTouch(
   const situationPx = await page
     .getByRole('note', { name: 'Situation' })
     .evaluateAll(([note]) => note?.clientHeight ?? 0);
-  if (isUsualPhone && past && past.height + situationPx < LEAST_PAST_PX)
+  if (isUsualPhone && past && past.height + situationPx < LEAST_PAST_PX) {
     tally.flaws.push(`${where}: the timeline has ${past.height + situationPx} px`);
+  }
   for (const [made, tap] of taps.entries()) {
     where = `${puzzle}, ${round.id}, after tap ${made}`;
     await expectMoves(page, made);

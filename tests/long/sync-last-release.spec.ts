@@ -229,7 +229,7 @@ test(
   },
 );
 
-for (const release of releasesWithSteps)
+for (const release of releasesWithSteps) {
   test(
     `${release} exchanges pictures and all that its backup holds, and calls nothing damaged`,
     detailsFor(release),
@@ -257,8 +257,9 @@ for (const release of releasesWithSteps)
       expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
     },
   );
+}
 
-for (const release of releasesWithSteps)
+for (const release of releasesWithSteps) {
   test(
     `${release} follows a place at the cards, and passes on extra steps, places in a text and a finished first half`,
     detailsFor(release),
@@ -302,6 +303,7 @@ for (const release of releasesWithSteps)
       else await atStep(phone, 2);
     },
   );
+}
 
 test(
   'a release without weekly reviews goes on asking daily, and passes the choice on in its backup',
@@ -365,7 +367,7 @@ test(`${LAST_RELEASE} keeps a deadline’s weekdays and a day of cramming, and p
   });
 });
 
-for (const release of [LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE])
+for (const release of [LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE]) {
   test(
     `${release} and this version agree on what is done and passed`,
     detailsFor(release),
@@ -387,6 +389,7 @@ for (const release of [LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, DAY_LIST_REL
       }
     },
   );
+}
 
 test(
   'c0e35a39 and this version each keep the grade of a card that only the other has',
@@ -409,8 +412,9 @@ test(
     await exchange(laptop, phone);
     await exchange(phone, laptop);
     const { events } = await stored(laptop);
-    for (const card of ['four-difficulties-named', 'lost-answer-keeps-commit'])
+    for (const card of ['four-difficulties-named', 'lost-answer-keeps-commit']) {
       expect(JSON.stringify(events)).toContain(card);
+    }
     expect((await stored(phone)).events).toEqual(events);
     for (const page of [laptop, phone]) {
       await expect(status(page)).not.toContainText('damaged');

@@ -58,8 +58,9 @@ const rightly = { response: { kind: 'single', chosen: 'a' }, isRight: true, scor
 function finished(open: CheckRow): CheckRow {
   const bank = bankOf(open.module);
   let attempt = open;
-  for (let item; (item = nextItem(withSubstitutes(attempt, bank), bank));)
+  for (let item; (item = nextItem(withSubstitutes(attempt, bank), bank));) {
     attempt = withAnswer(attempt, { ...rightly, item: item.id, objective: item.objective });
+  }
   return attempt;
 }
 

@@ -40,6 +40,7 @@ test.for(releases)('the course of %s still builds, with a level for every key co
   expect(sections.some(({ steps }) => steps.every(({ page }) => !page))).toBe(
     releases.indexOf(release) >= releases.indexOf(FIRST_WITH_STEPS),
   );
-  if (withGuesses.includes(release))
+  if (withGuesses.includes(release)) {
     expect(sections.filter(({ steps: [guess, ...pages] }) => !guess?.isGuess || pages.length < 2)).toEqual([]);
+  }
 });

@@ -116,8 +116,9 @@ test.each([
   async (...devices) => {
     freshBrowser();
     const progress = openStore();
-    for (const device of devices)
+    for (const device of devices) {
       await valueOf(createBackupService({ progress, clock }).restore(sample(`exchange-${device}.jsonl`)));
+    }
     const [review, ...others] = (await valueOf(progress.rows('designReview'))).filter(isPresent);
     const first = [1, 2, 3, 5].map((number) => `First answer to question ${number}.`);
     expect(others).toEqual([]);

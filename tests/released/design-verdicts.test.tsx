@@ -79,8 +79,10 @@ test.each(released)('verdict %# of $model keeps its fault counts and its caveats
   const assumptions = Object.entries(was.assumptions).map(([id, index]) =>
     plainText(proseOf(model).assumes?.[id]?.[index]?.text ?? expect.fail()),
   );
-  for (const caveat of [...assumptions, ...unseen, ...was.notes.map((id) => notes[id]), 'up to three faults'])
+  for (const caveat of [...assumptions, ...unseen, ...was.notes.map((id) => notes[id]), 'up to three faults']) {
     expect(document.body.textContent).toContain(caveat);
-  if (was.lossInHeadline !== null)
+  }
+  if (was.lossInHeadline !== null) {
     expect(textsOf('[data-verdict=red] p, [data-verdict=amber] p').join()).toMatch(atMost[was.lossInHeadline]);
+  }
 });

@@ -36,10 +36,12 @@ function lostPhrases({ system, path, phrases }: FrozenRun): readonly string[] {
 
 /** Each kind is looked up as the build looks it up. */
 function isUnderstood(system: PuzzleSystem, kind: ListedKind, quote: string, present: readonly string[]): boolean {
-  if (kind === 'line' || kind === 'event' || kind === 'sentence')
+  if (kind === 'line' || kind === 'event' || kind === 'sentence') {
     return phrasesMeant(system, kind, quote, present).length > 0;
-  if (kind === 'mark' || kind === 'evidence')
+  }
+  if (kind === 'mark' || kind === 'evidence') {
     return presentPieces(system, kind, quote, present).every((piece) => present.some((each) => each.includes(piece)));
+  }
   return present.includes(presentName(system, kind, quote));
 }
 

@@ -72,8 +72,9 @@ test.each([
     const { cards } = await content.deck();
     const known = rowsOf('cards', 'c0e35a39').map(([card = '']) => card);
     const main = cards.filter(({ isDeeper }) => !isDeeper).map(({ id }) => id);
-    for (const card of known.filter((id) => main.includes(id) || retired.has(id)))
+    for (const card of known.filter((id) => main.includes(id) || retired.has(id))) {
       await learner.grade(card, 'recall', 'easy');
+    }
     await learner.log(
       ...graduation('c0e35a39'),
       { kind: 'sectionRead', module: '5.3', section: 'six-questions-for-a-checkout' },

@@ -62,8 +62,9 @@ test('a backup with every kind of event goes through 4fa14d85 and back, and lose
   old.progress.close();
   for (const { progress } of [last, open(today, 'old')]) {
     expect(await valueOf(progress.events())).toEqual(await valueOf(first.progress.events()));
-    for (const kind of allSubjectKinds)
+    for (const kind of allSubjectKinds) {
       expect(await valueOf(progress.rows(kind))).toEqual(await valueOf(first.progress.rows(kind)));
+    }
   }
 });
 

@@ -80,8 +80,9 @@ describe.each(['3c1a735d', '37c2a1b7'])('of %s,', (release) => {
 
   test('every block leads to a step or "At work" of its section, or to exactly one other section', async () => {
     const lost: string[] = [];
-    for (const { blocks, section } of screens)
+    for (const { blocks, section } of screens) {
       for (const id of blocks) if (!(await leadsSomewhere(section, id))) lost.push(`${section.id}#${id}`);
+    }
     expect(lost).toEqual([]);
   });
 });
@@ -153,12 +154,14 @@ describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b
           const untaught = passed.filter(
             ({ ask, replaces }) => ask?.kind !== 'move' || !replaces?.some((old) => answered.includes(old)),
           );
-          for (const step of untaught.filter((each) => order.indexOf(each.id) >= stepIndex))
+          for (const step of untaught.filter((each) => order.indexOf(each.id) >= stepIndex)) {
             missed.push(`${path} at ${id}: ${step.id}`);
+          }
           const open = main[Number(at)];
           const isBeforeSaved = open && main.slice(Number(at) + 1).some((step) => step.id === id);
-          if (isBeforeSaved && isJudged(open) && answered.includes(open.id))
+          if (isBeforeSaved && isJudged(open) && answered.includes(open.id)) {
             repeated.push(`${path} at ${id}: ${open.id}`);
+          }
         }
       }
       expect({ missed, repeated }).toEqual({ missed: [], repeated: [] });

@@ -21,6 +21,7 @@ test('every released run that was removed says so, and links to a design model',
 
 test('every run that is left has its warning in the page as it is served', () => {
   expect(records).not.toEqual([]);
-  for (const { id } of records)
+  for (const { id } of records) {
     expect(site.read(`learn/records/${id}/index.html`), id).toContain('This was recorded on scratch servers.');
+  }
 });

@@ -161,7 +161,7 @@ export function ankiDatabase(notes: readonly TestNote[], isSchema18: boolean): U
         ]),
       );
       for (const [ord, field] of fields.entries()) insert('fields', type, ord, field, '');
-      for (const [ord, sides] of templates.entries())
+      for (const [ord, sides] of templates.entries()) {
         insert(
           'templates',
           type,
@@ -169,6 +169,7 @@ export function ankiDatabase(notes: readonly TestNote[], isSchema18: boolean): U
           `Card ${ord + 1}`,
           message((writer) => sides.forEach((side, at) => writer.writeStringField(at + 1, side))),
         );
+      }
     }
     database.exec("PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'nocase', 'unicase')");
   } else {

@@ -58,8 +58,9 @@ export function causalOrder(operations: readonly CausalOp[]): CausalOrder {
   for (let isChanged = true; isChanged;) {
     isChanged = false;
     parents.forEach((of, index) => {
-      for (const parent of of)
+      for (const parent of of) {
         isChanged = inherit(causes[index] as Int32Array, causes[parent] as Int32Array, parent) || isChanged;
+      }
     });
   }
   return { readsFrom, isBefore: (one, other) => has(causes[other] as Int32Array, one) };
@@ -77,10 +78,11 @@ export function causalViolation(operations: readonly CausalOp[]): CausalViolatio
       if (other.kind !== 'write' || other.key !== key || position === from || !isBefore(position, index)) return false;
       return from === null || isBefore(from, position);
     });
-    if (write >= 0)
+    if (write >= 0) {
       return from === null
         ? { kind: 'initialRead', read: index, write }
         : { kind: 'overwrittenRead', read: index, from, write };
+    }
   }
   return null;
 }

@@ -182,8 +182,9 @@ function bodyOf(
         (event): event is ProgressEvent => event.kind === 'cardGraded' || event.kind === 'checkAnswered',
       );
       const target = targets.length === 0 || pick % 9 === 0 ? undefined : pickFrom(targets);
-      if (target === undefined || !('card' in target))
+      if (target === undefined || !('card' in target)) {
         return { kind: 'gradeUndone', target: 'device9-7-n', card, day: studyDayOf({ at, offset }) };
+      }
       return { kind: 'gradeUndone', target: target.id, card: target.card, day: studyDayOf(target) };
     }
     case 'manage':

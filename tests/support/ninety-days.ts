@@ -39,8 +39,9 @@ export async function studyWithQuorum(learner: Learner, settings: Partial<Settin
   const services = { clock, progress, content: fixtureContent(withManyCards(CARDS)) };
   const append = (body: EventBody) => valueOf(progress.append([body], clock.now()));
   await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
-  for (const [name, value] of Object.entries(settings))
+  for (const [name, value] of Object.entries(settings)) {
     await append({ kind: 'settingChanged', name: name as SettingName, value });
+  }
 
   const answers: Answer[] = [];
   for (; day < FIRST_DAY + DAYS; day++) {

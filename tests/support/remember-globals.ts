@@ -16,8 +16,9 @@ export function rememberGlobals(): () => boolean {
     const hasAdded = namesOf(globalThis).some((name) => !names.has(name));
     for (const restore of restorers) restore();
     // A page's globals have setters, so an assignment to one of them leaves its descriptor as it was.
-    for (const { name, value } of functions)
+    for (const { name, value } of functions) {
       if (Reflect.get(globalThis, name) !== value) Reflect.set(globalThis, name, value);
+    }
     return hasAdded;
   };
 }

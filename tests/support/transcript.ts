@@ -60,8 +60,9 @@ function changeLines<P extends AnyProtocol>(
     if (effect.kind === 'send') lines.push(sends(config, node ?? 0, effect.to, labels.message(effect.message)));
   }
   for (const event of after.history.slice(before.history.length)) {
-    if (event.kind === 'returned')
+    if (event.kind === 'returned') {
       lines.push(`${nodeName(config, event.node)} has its answer: ${labels.response(event.response)}`);
+    }
   }
   return lines;
 }

@@ -36,8 +36,9 @@ export function devicesWith(kind: WritingKind) {
         [0, 2],
         [1, 0],
         [2, 0],
-      ] as const)
+      ] as const) {
         merge(to, from);
+      }
       expect([rowOn(1), rowOn(2)]).toEqual([rowOn(0), rowOn(0)]);
       return rowOn(0);
     },

@@ -26,8 +26,9 @@ export function benchDesign({ patience: { runs, scale } }: Bench): AsyncIterable
       const defaults = setUpOf(model, completeSettings(model));
       const largest = setUpOf(model, scale === 1 ? largestSettings(model, random) : defaults.settings);
       const times: number[] = [];
-      for (const setUp of [defaults, ...random.map((settings) => setUpOf(model, settings)), largest])
+      for (const setUp of [defaults, ...random.map((settings) => setUpOf(model, settings)), largest]) {
         times.push(await verdictMs(page, `${url}${file}`, setUp));
+      }
       all.push(...times);
       const states = counted(answersFor(model, largest).states);
       yield {
@@ -66,8 +67,9 @@ function largestSettings(model: DesignModel, known: readonly SettingValues[]): S
   const sizes = new Map<string, number>();
   const sizeOf = (settings: SettingValues): number => {
     const key = JSON.stringify(settings);
-    if (!sizes.has(key))
+    if (!sizes.has(key)) {
       sizes.set(key, model.refusal?.(settings) ? 0 : answersFor(model, setUpOf(model, settings)).states);
+    }
     return sizes.get(key) ?? 0;
   };
   const largestOf = (all: readonly SettingValues[]): SettingValues =>

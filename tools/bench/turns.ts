@@ -17,8 +17,9 @@ export async function inTurns<Contender extends { readonly name: string }, Resul
   const all = contenders.map((contender) => ({ contender, results: [] as Result[] }));
   for (let turn = 0; turn < turns; turn++) {
     const first = turn % all.length;
-    for (const { contender, results } of [...all.slice(first), ...all.slice(0, first)])
+    for (const { contender, results } of [...all.slice(first), ...all.slice(0, first)]) {
       results.push(await measure(contender));
+    }
   }
   return all.map(({ contender: { name }, results }) => ({ name, results }));
 }

@@ -17,8 +17,9 @@ const movesOn = (page: Page) => page.getByRole('group', { name: 'Possible moves'
 
 async function solve(page: Page): Promise<void> {
   await startRound(page);
-  for (const name of [/pays 20/, /reaches Shop/, /times out/])
+  for (const name of [/pays 20/, /reaches Shop/, /times out/]) {
     await movesOn(page).getByRole('button', { name }).press('Enter');
+  }
 }
 
 const pressing =

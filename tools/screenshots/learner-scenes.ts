@@ -34,8 +34,9 @@ export const learnerScenes: readonly Scene[] = [
       learner.goTo(2);
       await passedAll(learner, course);
       const later = (await course.content.deck()).cards.filter(({ module, isDeeper }) => module !== '5.1' && !isDeeper);
-      for (const card of later.filter((_, index) => index % 14 === 0))
+      for (const card of later.filter((_, index) => index % 14 === 0)) {
         await learner.grade(card.id, majorOf(card), 'review', 'hard');
+      }
       learner.goTo(0);
       await learner.append({ kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
     },

@@ -32,8 +32,9 @@ export const otherScenes: readonly Scene[] = [
     name: 'design-review-with-findings',
     path: 'design/lock/',
     act: async (page) => {
-      for (const name of ['Show the answers', 'Add to a review', 'A new review'])
+      for (const name of ['Show the answers', 'Add to a review', 'A new review']) {
         await page.getByRole('button', { name }).click();
+      }
       await page.getByRole('link', { name: 'Open the review' }).click();
     },
     shows: /\d open risks/,

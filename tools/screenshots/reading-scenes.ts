@@ -197,8 +197,9 @@ export const readingScenes: readonly Scene[] = [
     name: 'reader-end-of-module',
     path,
     study: async (learner, course) => {
-      for (const id of course.module.module.sections.slice(4))
+      for (const id of course.module.module.sections.slice(4)) {
         if (id !== section) await learner.read(course.module, id);
+      }
       await at(5)(learner, course);
     },
     act: recallAll,

@@ -42,12 +42,13 @@ async function studyThreeWeeks(learner: Learner, { module, bank }: Course): Prom
     await learner.review();
     const section = readOn[daysAgo];
     if (section !== undefined) await learner.read(module, section);
-    if (daysAgo === 7)
+    if (daysAgo === 7) {
       await learner.takeCheck(bank, {
         items: drawCheck(bank, 1),
         answered: 10,
         missed: [1, 4, 8],
       });
+    }
     if (daysAgo === 4) await learner.append(designReview);
     if (daysAgo === 2) await learner.read(module, 'no-clock-to-agree-on', 2);
   }

@@ -23,9 +23,11 @@ export const passedAll = passed(Infinity);
 /** The learner has also read the closing section, so the week's outage is next. */
 export const closedCourse: Study = async (learner, course) => {
   await passedAll(learner, course);
-  for (const { id: module, deeper } of (await course.content.track()).modules)
-    for (const { id: section } of deeper.filter(({ isClosing }) => isClosing))
+  for (const { id: module, deeper } of (await course.content.track()).modules) {
+    for (const { id: section } of deeper.filter(({ isClosing }) => isClosing)) {
       await learner.append({ kind: 'sectionRead', module, section });
+    }
+  }
 };
 
 /** The learner has passed the first module, begun the second, solved some rounds of puzzles and finished an outage. */
@@ -35,8 +37,9 @@ const halfWay: Study = async (learner, course) => {
   if (module) for (const { id } of module.sections.slice(0, 2)) await learner.read(module, id);
   await learner.review();
   const solved = { kind: 'puzzleSolved', rung: 'alone', hints: 0, wrongClaims: 0, moves: 5, by: 'moves' } as const;
-  for (const { id: puzzle, rounds } of (await course.content.puzzles()).puzzles.slice(0, 3))
+  for (const { id: puzzle, rounds } of (await course.content.puzzles()).puzzles.slice(0, 3)) {
     for (const { id: round } of rounds) await learner.append({ ...solved, puzzle, round, isClean: true, cards: [] });
+  }
   await learner.append({ kind: 'promptAnswered', prompt: outagePrompt('github-2018'), choice: '1', isRight: true });
 };
 

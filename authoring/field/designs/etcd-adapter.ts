@@ -11,8 +11,9 @@ const adapter: DesignAdapter<Move> = {
   model: etcdModel,
   start: async (recorder, settings) => {
     const config = configOf(settings);
-    if (config.zones.length > config.voters || !config.hasFsync)
+    if (config.zones.length > config.voters || !config.hasFsync) {
       throw new Error('Learners and --unsafe-no-fsync are not played on etcd.');
+    }
     // Pre-Vote is the default since etcd 3.5.
     const etcd = await startEtcd(recorder, { size: config.voters, flags: ['--pre-vote'] });
     await recorder.type('client', 'etcdctl put x 1', { at: etcd.A });

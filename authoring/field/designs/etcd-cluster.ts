@@ -89,8 +89,9 @@ export class LiveEtcd implements LiveCluster<Move> {
     }
     const { output, ok } = await this.#get(await this.#etcd.leader(this.#present()), true);
     if (!ok) throw new Error(output);
-    if (question === 'doneTwice')
+    if (question === 'doneTwice') {
       return { isHarmed: output === '3', text: `Adding 1 once took x from 1 to ${output}.` };
+    }
     if (!this.#isConfirmed) throw new Error('The write was not acknowledged.');
     return { isHarmed: output !== '2', text: `The write of 2 was acknowledged, and in the end x is ${output}.` };
   }

@@ -11,8 +11,9 @@ export interface MachineNetwork {
 }
 
 export async function openMachineNetwork(recorder: Recorder): Promise<MachineNetwork> {
-  if (Object.keys(networkInterfaces()).some((name) => name !== 'lo'))
+  if (Object.keys(networkInterfaces()).some((name) => name !== 'lo')) {
     throw new Error('This changes routing rules, so it runs only in the network namespace of `npm run field`.');
+  }
   const ip = async (commands: readonly string[]): Promise<void> => {
     const { ok, output } = await recorder.run(`ip -batch - <<'END'\n${commands.join('\n')}\nEND`);
     if (!ok) throw new Error(output);

@@ -16,8 +16,9 @@ export async function startPatroniServers(
   sql: PostgreSql,
   config: Config,
 ): Promise<ReplicatedServers> {
-  if ((config.isManaged && config.isQuorum) || config.dcs === 'servers' || config.isFenced)
+  if ((config.isManaged && config.isQuorum) || config.dcs === 'servers' || config.isFenced) {
     throw new Error('Quorum mode, an etcd on the database servers and a watchdog cannot be played.');
+  }
   const servers = databasesFor(recorder, config);
   const first = servers[0] as Database;
   await startStore(recorder);
@@ -62,8 +63,9 @@ export async function startPatroniServers(
         { ...PATIENCE, timeoutMs: FAILOVER_MS },
       ).catch(() => null);
       recorder.event('Patroni', `promotes ${next?.name ?? `nobody within ${FAILOVER_MS / 1000} seconds`}`);
-      for (const one of next ? [] : standbys.slice(0, 1))
+      for (const one of next ? [] : standbys.slice(0, 1)) {
         await recorder.type('operator', `grep -o 'My wal position.*' ${one.name}.log | uniq`, { at: one });
+      }
       return next ?? old;
     },
   };

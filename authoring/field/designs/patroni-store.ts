@@ -6,8 +6,9 @@ import { waitFor, type Recorder } from '../recorder.ts';
 export const MEMBERS: readonly number[] = [2579, 2479, 2379];
 
 export async function startStore(recorder: Recorder): Promise<void> {
-  for (const port of MEMBERS)
+  for (const port of MEMBERS) {
     recorder.start(['etcd', '--config-file', writeMemberFile(recorder, port)], {}, { logFile: `e${port}.log` });
+  }
   await waitFor('etcd', async () => (await recorder.run('ETCDCTL_API=3 etcdctl endpoint health --cluster')).ok);
 }
 

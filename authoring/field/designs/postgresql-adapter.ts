@@ -121,8 +121,9 @@ class LivePostgres implements LiveCluster<Move> {
       await this.#readAt(this.#primary);
     }
     const hasNoTable = this.#read?.answer.output.includes('relation "paid" does not exist') ?? false;
-    if (commit === null || this.#read === null || !(this.#read.answer.ok || hasNoTable))
+    if (commit === null || this.#read === null || !(this.#read.answer.ok || hasNoTable)) {
       throw new Error('The write or the read got no answer.');
+    }
     const isThere = this.#read.answer.output === '1';
     const told = isSaved
       ? `is told that its write succeeded${hasWarning ? ', with a warning' : ''}`

@@ -87,12 +87,13 @@ export class LiveRedis implements LiveCluster<Move> {
       isHarmed,
       text: isHarmed ? harm : none,
     });
-    if (question === 'writesStop')
+    if (question === 'writesStop') {
       return seen(
         !(await this.#writesAgain()),
         'For ten times `down-after-milliseconds`, no replica was promoted, and no write succeeded.',
         'Sentinel promoted the replica, which acknowledged the next write.',
       );
+    }
     if (question === 'lostData') {
       const values = [];
       for (const server of this.#servers) values.push(await this.#get(server));
@@ -100,12 +101,13 @@ export class LiveRedis implements LiveCluster<Move> {
       return seen(isEmpty, 'Every server has lost x, which was written long before.', 'The servers still have x.');
     }
     if (!(await this.#answer)) return { isHarmed: false, text: 'The client was told that its write had failed.' };
-    if (question === 'staleRead')
+    if (question === 'staleRead') {
       return seen(
         this.#read !== '"2"',
         'A read missed the acknowledged write.',
         'The read saw the acknowledged write.',
       );
+    }
     if (this.#cuts.length > 0) await this.#rejoin();
     const isLost = (await this.#get(this.#master)) !== '"2"';
     return seen(
@@ -131,8 +133,9 @@ export class LiveRedis implements LiveCluster<Move> {
   }
 
   async #writeWithDelay(master: RedisProcess): Promise<void> {
-    for (const replica of this.#servers.filter((one) => one !== master))
+    for (const replica of this.#servers.filter((one) => one !== master)) {
       this.#delays.set(replica, await this.#network.block([master.address], [replica.address]));
+    }
     this.#recorder.event(
       'network',
       `imitates replication lag by dropping packets between ${master.name} and its replicas`,

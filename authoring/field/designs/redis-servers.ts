@@ -54,13 +54,15 @@ export async function startRedisServers(recorder: Recorder, config: Config, time
   const sentinels = new Map<number, RedisProcess>();
   config.machines.forEach(({ name, hasSentinel }, node) => {
     const title = node < config.servers ? `Sentinel on ${name}` : name;
-    if (hasSentinel)
+    if (hasSentinel) {
       sentinels.set(node, newProcess(recorder, title, `127.0.0.${21 + node}`, sentinelLines(config, timers)));
+    }
   });
   for (const sentinel of sentinels.values()) await sentinel.start();
   const known = `slaves=${servers.length - 1},sentinels=${sentinels.size}`;
-  for (const { ask } of sentinels.values())
+  for (const { ask } of sentinels.values()) {
     await waitFor('the Sentinels to meet', async () => (await ask('INFO sentinel')).includes(known), { everyMs: 200 });
+  }
   recorder.event('client', 'has set x to 1, and every server has it');
   return { servers, sentinels, timers };
 }

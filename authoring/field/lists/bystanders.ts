@@ -25,12 +25,14 @@ export interface Bystanders {
 
 export async function startBystanders(ports: Ports): Promise<Bystanders> {
   // Listening fails if a port is taken, so nothing below can reach a server that is not ours.
-  for (const port of [ports.etcd, ports.etcdPeers, ports.redis, ports.postgresql])
+  for (const port of [ports.etcd, ports.etcdPeers, ports.redis, ports.postgresql]) {
     await once((await listen(port)).close(), 'close');
+  }
   let bytes = 0;
   const listeners = await Promise.all(ports.others.map(listen));
-  for (const listener of listeners)
+  for (const listener of listeners) {
     listener.on('connection', (socket) => socket.on('data', (sent) => (bytes += sent.length)).on('error', () => {}));
+  }
 
   const folder = newFolder();
   const options = { ...asReader, cwd: folder, env: { PATH: `${findPostgresFolder()}:${process.env['PATH']}` } };

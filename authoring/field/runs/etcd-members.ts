@@ -73,7 +73,8 @@ const stops = ({ ok }: Answer): string => (ok ? 'does not stop the writes' : 'st
 /** Each write becomes an entry of its own in the log. The last one has the number of writes as its value. */
 async function writeOften(etcd: EtcdCluster, writes: number): Promise<void> {
   const atOnce = 50;
-  for (let done = 0; done < writes - atOnce; done += atOnce)
+  for (let done = 0; done < writes - atOnce; done += atOnce) {
     await Promise.all(Array.from({ length: atOnce }, () => etcd.put(etcd.A, 'x', `${done}`)));
+  }
   await waitFor('the last write', () => etcd.put(etcd.A, 'last', `${writes}`));
 }

@@ -34,8 +34,9 @@ export const redis: Runs = {
     const [, B] = servers as [RedisServer, RedisServer, RedisServer];
     const lock = async (who: string, word: string, asked: readonly RedisServer[]): Promise<number> => {
       let granted = 0;
-      for (const at of asked)
+      for (const at of asked) {
         if ((await recorder.type(who, `redis-cli SET lock ${word} NX PX 30000`, { at })).output === 'OK') granted += 1;
+      }
       return granted;
     };
     const first = await lock('client 1', 'client-1', servers.slice(0, 2));

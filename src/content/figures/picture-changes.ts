@@ -18,11 +18,12 @@ export function changedPicture(picture: StepPicture, change: PictureChange | und
   const columns = (lists.get('columns') ?? []).map(({ id }) => id);
   for (const [name, value] of Object.entries(set)) {
     const [id, key] = name.split('.');
-    for (const [list, parts] of lists)
+    for (const [list, parts] of lists) {
       lists.set(
         list,
         parts.map((part) => (idOfPart(list, part) === id ? changedPart(part, key, value, columns) : part)),
       );
+    }
   }
   return { ...picture, ...Object.fromEntries(lists), meaning, caption };
 }

@@ -121,11 +121,12 @@ function elementOf(token: Token, children: readonly CardNode[], gaps: MarkedGaps
   if (tag === 'ul') return element(tag, withMarkers(children));
   // The items of a list without blank lines have no paragraphs.
   if (token.hidden) return element('span', children);
-  if (tag === 'table')
+  if (tag === 'table') {
     return element(
       tag,
       children.filter((part) => !isEmptyHead(part)),
     );
+  }
   const align = /center|right/.exec(String(token.attrGet('style')))?.[0];
   return { ...element(tag, children), ...(align && { align }) };
 }
@@ -158,8 +159,9 @@ const takesTaps = (node: CardNode): boolean =>
   node.kind === 'image' || (node.kind === 'element' && (node.tag === 'a' || node.children.some(takesTaps)));
 
 function linkOf(href: string, children: readonly CardNode[], gaps: MarkedGaps): CardElement {
-  if (!/^https?:\/\/[^/]/i.test(href) || gaps.hasMark(href) || children.some(takesTaps))
+  if (!/^https?:\/\/[^/]/i.test(href) || gaps.hasMark(href) || children.some(takesTaps)) {
     return element('span', children);
+  }
   return { ...element('a', children.length > 0 ? children : [{ kind: 'words', text: href, isGap: false }]), href };
 }
 

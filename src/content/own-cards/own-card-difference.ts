@@ -89,11 +89,13 @@ function changedAmong(words: readonly Token[], others: readonly Token[]): Readon
   const lengths = new Uint16Array((ours.length + 1) * width);
   const commonFrom = (our: number, their: number): number => lengths[our * width + their] ?? 0;
   const isSame = (our: number, their: number): boolean => ours[our]?.text === theirs[their]?.text;
-  for (let our = ours.length - 1; our >= 0; our--)
-    for (let their = theirs.length - 1; their >= 0; their--)
+  for (let our = ours.length - 1; our >= 0; our--) {
+    for (let their = theirs.length - 1; their >= 0; their--) {
       lengths[our * width + their] = isSame(our, their)
         ? commonFrom(our + 1, their + 1) + 1
         : Math.max(commonFrom(our + 1, their), commonFrom(our, their + 1));
+    }
+  }
   for (let [our, their] = [0, 0]; our < ours.length && their < theirs.length;) {
     if (isSame(our, their)) {
       changed.delete(ours[our++] as Token);

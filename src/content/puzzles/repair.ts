@@ -42,12 +42,13 @@ export const explanationOf = ({ explanations }: RepairKit, switchedOn: readonly 
 export function builtRepair({ system }: Repair, kit: RepairKit, on: readonly RepairSwitch[]): RepairChoice {
   const id = on.map((each) => each.id).join('+') || 'nothing';
   let built: RepairChoice['system'] = system;
-  for (const { system: change } of on)
+  for (const { system: change } of on) {
     built = {
       ...built,
       ...change,
       options: { ...(change.protocol === undefined && built.options), ...change.options },
     };
+  }
   return {
     id,
     text: on.map(({ text }) => text).join(' '),

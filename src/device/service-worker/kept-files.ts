@@ -80,8 +80,9 @@ export async function installFiles(event: ExtendableEvent): Promise<void> {
 export function tidyFiles(event: ExtendableEvent, isAlone: () => Promise<boolean>): Promise<void> {
   return withTidyLock(async () => {
     const { registration } = self;
-    if ((await isAlone()) && registration.installing === null && registration.waiting === null)
+    if ((await isAlone()) && registration.installing === null && registration.waiting === null) {
       await Promise.all([precache.activate(event), optional.activate(event), tidyOnDemand()]);
+    }
   });
 }
 

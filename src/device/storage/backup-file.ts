@@ -40,7 +40,8 @@ function encodingOf([first, second]: Uint8Array): string {
 
 function whyNoBackup(start: string): string | null {
   if (start.trim() === '') return 'it’s empty';
-  if (start.startsWith('PK\u0003\u0004') || start.startsWith('\u001f\ufffd'))
+  if (start.startsWith('PK\u0003\u0004') || start.startsWith('\u001f\ufffd')) {
     return 'it’s a compressed archive, so extract it and choose the file inside';
+  }
   return signOfBackup.test(start) ? null : 'its first line doesn’t say "quorum-backup"';
 }

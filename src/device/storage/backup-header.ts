@@ -67,8 +67,9 @@ export function readHeader(line: string, others: readonly string[]): Result<Desc
   // A damaged first line can still be used if it contains the checksum of any other line, because that shows that the
   // two belong together.
   const checksums = checksumsIn(line);
-  if (others.some((other) => checksums.has(checksumOf(other))))
+  if (others.some((other) => checksums.has(checksumOf(other)))) {
     return ok({ checksums, events: others.length, savedAt: null, course: null, isOrderUnknown: false });
+  }
   if (header === null) return notABackup(whyNoHeader(line, others));
   return versionErrorOf(header) ?? notABackup('its first line is damaged');
 }
@@ -90,10 +91,12 @@ const LINES_SEARCHED = 12;
 function whyNoHeader(line: string, others: readonly string[]): string {
   const nextLines = others.slice(0, LINES_SEARCHED);
   const opensBrackets = /^\s*(?:\[|\{\s*$)/.test(line);
-  if (opensBrackets && [line, ...nextLines].some((one) => one.includes(FORMAT)))
+  if (opensBrackets && [line, ...nextLines].some((one) => one.includes(FORMAT))) {
     return 'it was reformatted, and a backup needs each answer or change on a line of its own, without brackets around them';
-  if (nextLines.some((one) => one.includes(`"${FORMAT}"`)))
+  }
+  if (nextLines.some((one) => one.includes(`"${FORMAT}"`))) {
     return `there’s other text before the line that says "${FORMAT}", so remove that text`;
+  }
   return `its first line doesn’t say "${FORMAT}"`;
 }
 

@@ -13,8 +13,9 @@ export async function cardHistories(
   const transaction = connection.transaction(['log', 'rows', 'meta']);
   const read = async () => {
     const corrections = await clockCorrectionsOf(transaction);
-    for (const card of cards)
+    for (const card of cards) {
       histories.set(card, replayHistory(card, await eventsAbout(transaction, `card:${card}`), corrections, memory));
+    }
   };
   await Promise.all([read(), transaction.done]);
   return histories;

@@ -87,8 +87,9 @@ export async function openDatabase(
   if (found > databaseVersion) return failed({ kind: 'newer', found, known: databaseVersion });
   const oldSchema = Math.floor(found / PROJECTIONS_PER_SCHEMA);
   // If there was no database, the browser has just created an empty one with version 1.
-  if (oldSchema === 0)
+  if (oldSchema === 0) {
     return openOrUpgrade(name, dependencies, onClosed, async (upgrade) => createStores(upgrade, dependencies.newToken));
+  }
   // Upgrades are rare, so their code is loaded only when it is needed.
   const { migrate } = await import('./migrations.ts');
   await dependencies.beforeUpgrade?.();

@@ -68,8 +68,9 @@ export async function openImageArchive(file: Blob, textName: RegExp): Promise<Re
   const [entry] = texts;
   if (entry === undefined) return failed({ kind: 'archive-without-text', names: entries.map(pathOf) });
   if (texts.length > 1) return failed({ kind: 'archive-with-several', names: texts.map(pathOf) });
-  if (entry.uncompressedSize > LARGEST_BACKUP_BYTES)
+  if (entry.uncompressedSize > LARGEST_BACKUP_BYTES) {
     return failed({ kind: 'too-large', bytes: entry.uncompressedSize });
+  }
   const text = await read(entry, LARGEST_BACKUP_BYTES);
   if (text === undefined) return failed({ kind: 'archive-damaged' });
   const images = new Map(

@@ -67,8 +67,9 @@ export function openRepository(
       seen += entries.length;
       for (const { path, type, sha, size = 0 } of entries) {
         const name = path.slice(FOLDER.length);
-        if (type === 'blob' && path === FOLDER + name && !name.includes('/'))
+        if (type === 'blob' && path === FOLDER + name && !name.includes('/')) {
           files.push({ name, version: sha, bytes: size });
+        }
       }
       if (seen > MOST_FILES || (truncated && total === undefined)) return failed({ kind: 'too-large' });
       if (seen >= (total ?? 0) || entries.length === 0) return ok(files);

@@ -143,16 +143,18 @@ async function downloadImages(
 async function downloadBundle(state: ImageSync, file: RemoteFile, isLacking: (id: string) => boolean): Outcome<void> {
   const { remote, key, images } = state.parts;
   const { name } = file;
-  if (file.bytes > LARGEST_DOWNLOAD_BYTES)
+  if (file.bytes > LARGEST_DOWNLOAD_BYTES) {
     return noteBundle(state, { name, version: file.version, ids: '', trouble: 'too-large' });
+  }
   const read = await readAndOpen(remote, file, (content) => openBundle(key, name, content));
   if (!read.ok) return read;
   const { opened, version } = read.value;
   if (!opened.ok) return noteBundle(state, { name, version, ids: '', trouble: opened.error });
   const received = opened.value.filter(({ id }) => isLacking(id));
   const added = await images.add(received);
-  if (!added.ok)
+  if (!added.ok) {
     return failed(added.error.kind === 'too-many-images' ? { kind: 'too-many-images' } : onDevice(added.error));
+  }
   for (const { id, bytes } of received) state.sizes.set(id, bytes.length);
   state.report.received += received.length;
   return noteBundle(state, { name, version, ids: opened.value.map(({ id }) => id).join(' ') });

@@ -22,8 +22,9 @@ export function checkedSettings(model: DesignModel, wanted: SettingValues): Resu
   for (const [id, value] of Object.entries(wanted)) {
     const setting = model.settings.find((one) => one.id === id);
     if (setting === undefined) return failed(`This model has no setting “${id}”.`);
-    if (settings[id] !== value)
+    if (settings[id] !== value) {
       return failed(`“${value}” isn’t available for “${setting.label}” in this configuration.`);
+    }
   }
   const refusal = model.refusal?.(settings) ?? null;
   return refusal === null ? ok(settings) : failed(refusal);

@@ -81,8 +81,9 @@ export function following<State, Move>(
   kind: FaultKind,
 ): ReadonlySet<GraphNode<State, Move>> {
   const reached = new Set<GraphNode<State, Move>>();
-  for (const node of nodes)
+  for (const node of nodes) {
     for (const edge of graph.edgesOf(node)) if (edge.fault === kind) reached.add(graph.follow(node, edge));
+  }
   return reached;
 }
 
@@ -92,7 +93,8 @@ export function withoutFurtherFault<State, Move>(
   nodes: Iterable<GraphNode<State, Move>>,
 ): ReadonlySet<GraphNode<State, Move>> {
   const reached = new Set(nodes);
-  for (const node of reached)
+  for (const node of reached) {
     for (const edge of graph.edgesOf(node)) if (edge.fault === null) reached.add(graph.follow(node, edge));
+  }
   return reached;
 }

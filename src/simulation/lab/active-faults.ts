@@ -29,10 +29,11 @@ export function activeFaults(
   return [
     ...order.flatMap((node): ActiveFault[] => {
       const { status } = world.nodes[node] ?? {};
-      if (status === 'down')
+      if (status === 'down') {
         return [
           { text: `${names[node]} is down`, repair: `Restart ${names[node]}`, moves: [{ kind: 'restart', node }] },
         ];
+      }
       if (status !== 'paused') return [];
       return [{ text: `${names[node]} is paused`, repair: `Resume ${names[node]}`, moves: [{ kind: 'resume', node }] }];
     }),

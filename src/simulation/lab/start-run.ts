@@ -58,8 +58,9 @@ export function runAt(
     error = `${cause}, so the run starts from the beginning.`;
     run = createLabRun(setUp);
   }
-  if (script && !playScript(setUp, run, script))
+  if (script && !playScript(setUp, run, script)) {
     error = 'The lab has changed since this link was made, so some of its moves couldn’t be replayed.';
+  }
   if (time !== undefined && !(position && error)) takeTo(run, time);
   return { run, error };
 }

@@ -78,14 +78,14 @@ export function operationLines(
   const lines = new Map<number, OperationLine>();
   for (const event of history) {
     const { operation } = event;
-    if (event.kind === 'invoked')
+    if (event.kind === 'invoked') {
       lines.set(operation, {
         operation,
         client: names[event.node] ?? '',
         asked: request(event.request),
         answered: null,
       });
-    else {
+    } else {
       const line = lines.get(operation);
       if (line) lines.set(operation, { ...line, answered: response(event.response) });
     }

@@ -87,10 +87,12 @@ const withoutMoves = ({ moves }: PuzzleSystem): Partial<Budget> =>
 function reductionError({ config, symmetry, withoutIdlePackets }: Example<AnyProtocol>, puzzle: PuzzleSystem) {
   if (puzzle.symmetric && !symmetry) return { path: 'symmetric', reason: 'the protocol’s example names no like nodes' };
   const alike = symmetry?.groups.flat().map((node) => nodeName(config, node)) ?? [];
-  if (puzzle.symmetric && puzzle.moves?.some((move) => alike.some((name) => move.endsWith(` ${name}`))))
+  if (puzzle.symmetric && puzzle.moves?.some((move) => alike.some((name) => move.endsWith(` ${name}`)))) {
     return { path: 'moves', reason: 'a move that names a node tells apart what `symmetric` takes for alike' };
-  if (puzzle.withoutIdle && !withoutIdlePackets)
+  }
+  if (puzzle.withoutIdle && !withoutIdlePackets) {
     return { path: 'withoutIdle', reason: 'the protocol’s example does not say which packets are idle' };
+  }
   return null;
 }
 
@@ -114,8 +116,9 @@ function namesOfMove(config: RunConfig<AnyProtocol>, move: AnyMove): readonly st
     const things = [words, words.replace(/\(.*$/, '')].map((thing) => `${kind}: ${thing}`);
     return [kind, ...things, `${kind} to ${name(to)}`, `${kind} from ${name(from)}`];
   }
-  if ('timer' in move)
+  if ('timer' in move) {
     return [kind, `${kind}: ${config.protocol.labels.timer(move.timer)}`, `${kind} at ${name(move.node)}`];
+  }
   return [kind, `${kind}: ${'between' in move ? move.between.map(name).join(' and ') : name(move.node)}`];
 }
 

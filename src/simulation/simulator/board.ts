@@ -189,11 +189,12 @@ function cutTrouble<P extends AnyProtocol>(
 ): Trouble {
   const named = (nodes: readonly NodeId[]): string => nodes.map((node) => nodeName(config, node)).join(' and ');
   if (reached.length === 0) return { text: 'cut off', brief: 'cut off' };
-  if (unreachable.length <= reached.length)
+  if (unreachable.length <= reached.length) {
     return {
       text: `cut off from ${named(unreachable)}`,
       ...(single.length === 1 && { brief: `cut from ${named(single)}` }),
     };
+  }
   return { text: `cut off from all but ${named(reached)}` };
 }
 

@@ -41,8 +41,9 @@ export class Heap<Value> {
       if (
         childIndex + 1 < values.length &&
         this.#isBefore(values[childIndex + 1] as Value, values[childIndex] as Value)
-      )
+      ) {
         childIndex++;
+      }
       const child = values[childIndex] as Value;
       if (!this.#isBefore(child, last)) break;
       values[index] = child;

@@ -20,8 +20,9 @@ export function moves<P extends AnyProtocol>(config: RunConfig<P>, world: World<
   world.nodes.forEach(({ status, timers }, node) => {
     if (status !== 'up') return;
     if (budget.fires > 0) for (const { timer } of timers) result.push({ kind: 'fire', node, timer });
-    if (world.waiting[node] === null && (world.requestsMade[node] ?? 0) < (config.requests[node]?.length ?? 0))
+    if (world.waiting[node] === null && (world.requestsMade[node] ?? 0) < (config.requests[node]?.length ?? 0)) {
       result.push({ kind: 'request', node });
+    }
   });
   pushNodeFaults(config, world, result);
   pushLinkFaults(config, world, result);

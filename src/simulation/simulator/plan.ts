@@ -173,8 +173,9 @@ export function createPlan<P extends AnyProtocol>(
       }
       planPackets(before.network, after.network);
       // After a crash too, look at the postponed moves again, because some of them are now lost.
-      if (move.kind === 'resume' || move.kind === 'restart' || move.kind === 'crash')
+      if (move.kind === 'resume' || move.kind === 'restart' || move.kind === 'crash') {
         for (const planned of postponed.splice(0)) add(now, planned.move, planned.armed);
+      }
     },
   };
 }

@@ -109,8 +109,9 @@ export function* searchInSlices<State, Move>(
       states.push(reached);
       parents.push(index);
       lastMoves.push(move);
-      if (goal(reached))
+      if (goal(reached)) {
         return { kind: 'found', path: pathTo(states.length - 1, parents, lastMoves), states: states.length };
+      }
     }
     if ((index + 1) % slice === 0) yield { states: states.length, edges, depth };
   }

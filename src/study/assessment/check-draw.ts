@@ -96,10 +96,12 @@ function filled<Drawn extends ItemHead>(
       .sort((one, other) => one.seen - other.seen || one.repeated - other.repeated || one.lot - other.lot);
     if (best) drawn.push(best.item);
   };
-  for (const key of shuffled(keyConcepts, random))
+  for (const key of shuffled(keyConcepts, random)) {
     if (!isAsked(key)) addOneOf((item) => item.concept === key.id && hasRoom(item));
-  for (let place = 0; place < PER_OBJECTIVE; place++)
+  }
+  for (let place = 0; place < PER_OBJECTIVE; place++) {
     for (const { id } of shuffled(objectives, random)) addOneOf((item) => item.objective === id && hasRoom(item));
+  }
   for (let count = drawn.length; count < CHECK_ITEMS; count++) addOneOf(() => true);
   return { drawn: drawn.slice(0, CHECK_ITEMS), hasKeyConcepts: keyConcepts.every(isAsked) };
 }

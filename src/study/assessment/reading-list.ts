@@ -30,8 +30,9 @@ export function readingListAfter(
     missed: answers.filter(({ section, isRight }) => section === id && !isRight).length,
   }));
   const { right, passed } = resultOf(attempt);
-  if (passed || isModulePassed || right < NEAR_MISS_RIGHT)
+  if (passed || isModulePassed || right < NEAR_MISS_RIGHT) {
     return { toRead: sections.filter(({ missed }) => missed > 0), toSkip: [] };
+  }
   const toSkip = sections
     .filter(({ id, missed }) => missed === 0 && answers.some(({ section }) => section === id))
     .map(({ id }) => id);

@@ -145,8 +145,9 @@ async function readRow(row: Row, type: string, columns: Columns, reading: Readin
 
 /** Where nothing else is HTML, a fold that ends the question still is, but one within a sentence is its subject. */
 async function foldsOf(cell: string, { table, findImage }: Reading): Promise<FoldedQuestion | null> {
-  if (table.isHtml || table.isMarkdown)
+  if (table.isHtml || table.isMarkdown) {
     return readFoldedQuestion(cell, (part) => sideOf(part, table, false, findImage));
+  }
   if (table.isPlainText) return null;
   const folds = await readFoldedQuestion(cell, (part) => guessedHtmlSide(part, findImage));
   return !folds || /<\/details>(?:\s|<\/\w+>)*$/i.test(cell.slice(-200))
@@ -183,8 +184,9 @@ async function sidesOfRow(
   const others = fields.filter((column) => cells[column]?.trim() && !Object.values(columns).includes(column));
   const below = columns.remark === ALL_OTHERS ? others : [columns.remark];
   const sides: Side[] = [];
-  for (const column of [columns.question, columns.answer, ...below])
+  for (const column of [columns.question, columns.answer, ...below]) {
     sides.push(await sideOf(cells[column] ?? '', table, isOwn, findImage));
+  }
   return sides;
 }
 
@@ -241,8 +243,9 @@ function identitiesOf(
   if (guid.startsWith('quorum-')) return { identity: guid, hasId: true };
   const question = readField(cell, table.isHtml).unescaped || prompt;
   // An earlier version of the file may have had no guids.
-  if (guid !== '')
+  if (guid !== '') {
     return { identity: guid, hasId: true, formerIdentities: [...new Set([`${type}\n${question}`, `\n${question}`])] };
+  }
   const formerQuestions = [
     ...(formerCell.trim() === cell.trim() ? [] : [readField(formerCell, table.isHtml).unescaped]),
     // Release 1.0.0d ended a cell of Markdown at an escaped bar.
@@ -260,8 +263,9 @@ function withSurplus({ separator, usualWidth, headers }: CardTable, row: Row, co
   const isChosen = Object.values(columns).some((column) => column >= usualWidth);
   if (rest.length === 0 || isChosen || separator === '\t' || columnOf(headers, 'notetype') >= 0) return { cells };
   const last = usualWidth - 1;
-  if (last !== columns.answer && last !== columns.tags)
+  if (last !== columns.answer && last !== columns.tags) {
     return { cells, surplus: { row, kind: 'cut', detail: rest.join(separator) } satisfies Remark };
+  }
   const joined = [...cells.slice(0, last), [cells[last], ...rest].join(separator)];
   return { cells: joined, surplus: { row, kind: 'joined' } satisfies Remark };
 }

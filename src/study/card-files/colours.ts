@@ -37,8 +37,9 @@ export function hueOf(colour: string): string {
 
 function channelsOf(colour: string): readonly number[] | null {
   const hex = /^#?([\da-f]{3}|[\da-f]{6})$/.exec(colour)?.[1];
-  if (hex)
+  if (hex) {
     return (hex.match(hex.length === 3 ? /./g : /../g) ?? []).map((pair) => Number.parseInt(pair.padEnd(2, pair), 16));
+  }
   return colour.startsWith('rgb') ? (colour.match(/[\d.]+/g) ?? []).map(Number) : null;
 }
 

@@ -30,12 +30,13 @@ export const declarationsIn = (text: string): readonly Declaration[] =>
 function longhandsOf(property: string, value: string): Style {
   if (KNOWN.test(property)) return { [property]: value };
   if (property === 'list-style') return { 'list-style-type': listTypeIn(value) };
-  if (property === 'font')
+  if (property === 'font') {
     return {
       'font-family': value,
       ...(/^(?:\w+ )?(?:bold|[6-9]00) /.test(value) && { 'font-weight': 'bold' }),
       ...(value.startsWith('italic ') && { 'font-style': 'italic' }),
     };
+  }
   if (property !== 'margin' && property !== 'padding') return {};
   // With fewer than four values, both sides are alike, which makes a box and not an indent.
   return { [`${property}-left`]: value.split(/\s+/)[3] ?? '0' };

@@ -36,8 +36,9 @@ export function sheetOf(css: string): Sheet {
   for (const [order, { selector, declarations }] of blocksIn(css).flatMap(rulesOf).entries()) {
     const key = selector.at(-1)?.at(-1) ?? '';
     const rules = sheet.get(key) ?? [];
-    if (rules.length < MOST_RULES_PER_KEY)
+    if (rules.length < MOST_RULES_PER_KEY) {
       rules.push({ selector, specificity: specificityOf(selector), order, declarations });
+    }
     sheet.set(key, rules);
   }
   return sheet;

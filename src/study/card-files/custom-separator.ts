@@ -23,8 +23,9 @@ export function fittingSeparators(lines: readonly string[], from: number, standa
   if (fractionWhere(sample, hasGap) > 0.5) return [standard];
   const [best, ...others] = candidatesIn(sample);
   if (!best) return [standard];
-  if (best.separator.trim().replaceAll(standard, '') === '')
+  if (best.separator.trim().replaceAll(standard, '') === '') {
     return [hasEmptyColumn(sample, best.separator, standard) ? standard : best.separator];
+  }
   const usual = measure(sample, standard);
   const isExport = standard === '\t' || namesBothSides(names) || sample.some((line) => line.includes(`"${standard}"`));
   if (isExport && usual.coverage >= best.coverage / 2) return [standard];
@@ -58,8 +59,9 @@ const overlap = (one: Candidate, other: Candidate): boolean =>
 function candidatesIn(sample: readonly string[]): readonly Candidate[] {
   const lines = sample.map((line) => line.replaceAll(MARKUP, ({ length }) => 'x'.repeat(length)));
   const counts = new Map<string, number>();
-  for (const line of lines)
+  for (const line of lines) {
     for (const run of new Set(line.match(PUNCTUATION))) counts.set(run, (counts.get(run) ?? 0) + 1);
+  }
   const hasGaps = lines.some(hasGap);
   const rankOf = (candidate: Candidate): number =>
     candidate.coverage + Number(isDistinctive(candidate)) + Number(candidate.separator.includes(' ')) / 10;

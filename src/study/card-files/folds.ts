@@ -62,8 +62,9 @@ function foldsIn(side: string): readonly Fold[] {
     else if (/^<details/i.test(token)) {
       if (depth > 0) depth++;
       else if (gaps === 0 && opensFold(token)) [from, opening, depth] = [index, token, 1];
-    } else if (token.startsWith('</') && depth > 0 && --depth === 0)
+    } else if (token.startsWith('</') && depth > 0 && --depth === 0) {
       folds.push({ from, to: index + token.length, opening, ...partsOf(side.slice(from + opening.length, index)) });
+    }
   }
   // A browser closes a fold at the end of the side, but a question may also just mention the tag.
   const unclosed = depth > 0 && partsOf(side.slice(from + opening.length));

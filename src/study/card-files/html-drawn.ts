@@ -38,8 +38,9 @@ export function undrawnOf(element: HtmlElement, isInCodeBlock: boolean): string 
 
 function lookOf({ name, style = {} }: HtmlElement, isInCodeBlock: boolean): string | undefined {
   const { 'border-top': top = 'none', 'border-bottom': bottom = 'none', transform = '' } = style;
-  if (name === 'span' && [top, bottom].some((line) => /solid|double/.test(line) && !/^0(?:px)? /.test(line)))
+  if (name === 'span' && [top, bottom].some((line) => /solid|double/.test(line) && !/^0(?:px)? /.test(line))) {
     return 'with a line above or below';
+  }
   if (name === 'bdo' || /rotate|scale[xy]?\(-/.test(transform)) return 'turned or mirrored';
   if (/^["']?(?:symbol|wingdings|webdings)\b/.test(style['font-family'] ?? '')) return 'in a font of symbols';
   if (!isInCodeBlock) return undefined;

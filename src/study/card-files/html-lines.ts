@@ -113,8 +113,9 @@ function layOut(node: HtmlNode, outer: Look, field: Field, page: Page): void {
   }
   if (field.within !== 'code' && OWN_BLOCK.test(name)) return page.addLine({ kind: 'block', element: node, look });
   // A text export comes without the rule that kept the spaces of such code.
-  if (name === 'code' && outer.kind !== 'code' && typedText(children).trim().includes('\n'))
+  if (name === 'code' && outer.kind !== 'code' && typedText(children).trim().includes('\n')) {
     return page.addLine({ kind: 'block', element: node, look: { ...look, keeps: 'spaces' } });
+  }
   const edge = (): void => {
     if (name === 'p') page.addLine({ kind: 'space' });
     else if (isBlock(name)) page.endLine();

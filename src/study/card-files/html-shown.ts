@@ -135,8 +135,9 @@ function shownElement(element: HtmlElement, around: Around, walk: Walk): HtmlEle
   const undrawn = isFormula && overlines > 0 ? 'a line above a formula' : undrawnIn(element, walk);
   if (undrawn !== undefined && !isInvisible(veil)) walk.undrawn.push(undrawn);
   if (name === 'math') return formulaOf(element);
-  if (name === 'object' && element.attributes['data'])
+  if (name === 'object' && element.attributes['data']) {
     return { name: 'img', attributes: { src: element.attributes['data'] }, children: [] };
+  }
   const attributes = { ...element.attributes };
   // A rule marked as important may show what the element's own style hides.
   if (attributes['style']) attributes['style'] = attributes['style'].replaceAll(/display:\s*none/g, '');
@@ -194,11 +195,13 @@ function asDisplayed(element: HtmlElement): HtmlElement {
   const { name, children, style = {} } = element;
   const { display = '' } = style;
   const isBox = /^(?:block|flex|grid|flow-root)$/.test(display);
-  if (/^(?:inline|contents)$/.test(display) && /^(?:div|p|li|h\d|d[dt]|section)$/.test(name))
+  if (/^(?:inline|contents)$/.test(display) && /^(?:div|p|li|h\d|d[dt]|section)$/.test(name)) {
     return { ...element, name: 'span' };
+  }
   if (isBox && (name === 'span' || (name === 'li' && !(COUNTER in style)))) return { ...element, name: 'div' };
-  if (isBox && !isBlock(name) && !MEDIUM.test(name) && !/^(?:t[dh]|tbody|thead|br)$/.test(name))
+  if (isBox && !isBlock(name) && !MEDIUM.test(name) && !/^(?:t[dh]|tbody|thead|br)$/.test(name)) {
     return { name: 'div', attributes: {}, children: [element] };
+  }
   if (name !== 'span') return element;
   // Words that only a style keeps apart would run together.
   const space = (margin?: string): readonly string[] => (pixelsOf(margin) > 0 ? [' '] : []);
@@ -212,8 +215,9 @@ function addWords(colours: Map<string, string>, hue: string, words: string): voi
 }
 
 function hueWithin(name: string, style: Style, outer: string | null): string | null {
-  if (outer === null || name === 'a' || name === 'anki-mathjax' || isCodeName(name) || hasFixedWidth(style))
+  if (outer === null || name === 'a' || name === 'anki-mathjax' || isCodeName(name) || hasFixedWidth(style)) {
     return null;
+  }
   const { color, 'background-color': paper = '' } = style;
   return hueOf(paper) || (color === undefined || color === 'inherit' ? outer : hueOf(color));
 }

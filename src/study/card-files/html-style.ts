@@ -72,8 +72,9 @@ function marksOf({ name, attributes, style = {} }: HtmlElement, outer: Marks): M
   const named = marksByName.get(name);
   if (named) marks[named] = named;
   if (MARKED in attributes) marks.mark = attributes[MARKED] ? 'mark' : '';
-  for (const [property, value, mark, isSet] of marksByStyle)
+  for (const [property, value, mark, isSet] of marksByStyle) {
     if (value.test(style[property] ?? '')) marks[mark] = isSet ? mark : '';
+  }
   const address = name === 'a' ? (attributes['href'] ?? '').trim() : '';
   if (/^https?:\/\//i.test(address)) marks.link = address;
   // A link is underlined anyway.

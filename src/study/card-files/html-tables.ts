@@ -19,8 +19,9 @@ export function gridOf(table: HtmlElement): Grid | null {
     .filter((cells) => cells.length > 0);
   const wideRows = rows.filter(({ length }) => length > 1).length;
   const hasBlocks = elementsIn(table.children, wideRows > 1 ? /^pre$/ : /^(?:table|pre)$/).length > 0;
-  if (wideRows === 0 || hasBlocks || hasLooseWords(table) || rows.some(({ length }) => length > MOST_CELLS))
+  if (wideRows === 0 || hasBlocks || hasLooseWords(table) || rows.some(({ length }) => length > MOST_CELLS)) {
     return null;
+  }
   const covered: number[] = [];
   const body = rows.map((cells) => placed(cells, covered));
   const head = rows[0]?.at(-1)?.name === 'th' ? body.shift() : [];

@@ -133,12 +133,14 @@ function rewritten({ name, attributes }: HtmlElement, isInCode: boolean, inner: 
   const gap = attributes['data-cloze'];
   if (gap !== undefined) return gapOfExport(gap, inner);
   if (isInCode) return null;
-  if (name === 'pre' || (name === 'code' && inner.trim().includes('\n')))
+  if (name === 'pre' || (name === 'code' && inner.trim().includes('\n'))) {
     return `\`\`\`\n${inner.replace(/^\n/, '').trimEnd()}\n\`\`\``;
+  }
   if (name === 'code') return /[`\n]/.test(inner) ? null : `\`${inner}\``;
   // Without a mark, 10<sup>3</sup> would become 103.
-  if (name === 'sup' || name === 'sub')
+  if (name === 'sup' || name === 'sub') {
     return (name === 'sup' ? '^' : '_') + (/^\w+$/.test(inner) ? inner : `(${inner})`);
+  }
   if (name === 'rt') return `(${inner})`;
   if (name === 'anki-mathjax') return `\\(${inner}\\)`;
   const address = name === 'a' ? (attributes['href'] ?? '') : '';

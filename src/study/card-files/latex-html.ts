@@ -45,8 +45,9 @@ export function htmlOfLatex(latex: string): string {
   if (
     /[\\^_]/.test(latex) &&
     !/\$|\\[[(]|\\(?:item|bf|text[bi]|emph)|\\begin\{(?:al|eq|ga)|[a-z]{3} [a-z]{3}/.test(latex)
-  )
+  ) {
     return formulaTag(latex, true);
+  }
   /** What each open brace ends with. */
   const endings: string[] = [];
   const pieces: string[] = [];

@@ -47,7 +47,8 @@ function texOf(node: HtmlNode): string {
   if (name === 'msqrt') return `\\sqrt{${parts.join(' ')}}`;
   if (name === 'menclose') return `\\${enclosures.get(attributes['notation'] ?? '') ?? 'boxed'}{${parts.join(' ')}}`;
   if (name === 'mtable') return `\\begin{matrix}${parts.join(' \\\\ ')}\\end{matrix}`;
-  if (name === 'mfenced')
+  if (name === 'mfenced') {
     return escaped(attributes['open'] ?? '(') + parts.join(',') + escaped(attributes['close'] ?? ')');
+  }
   return parts.join(name === 'mtr' ? ' & ' : ' ');
 }

@@ -104,8 +104,9 @@ function scanPadded(lines: readonly string[], first: number, separator: string, 
       separator,
       keepsQuotations,
     );
-    if (row.problem !== 'open' || count >= Math.min(MOST_LINES, lines.length - first))
+    if (row.problem !== 'open' || count >= Math.min(MOST_LINES, lines.length - first)) {
       return { ...row, last: first + row.last };
+    }
   }
 }
 

@@ -15,8 +15,9 @@ export function sideHtml(stretches: readonly Stretch[], isShown: boolean, fileNa
   };
   const nodeHtml = (node: CardNode): string => {
     if (node.kind === 'words') return runHtml(node);
-    if (node.kind === 'image')
+    if (node.kind === 'image') {
       return `<img src="${fileNames.get(node.id) ?? node.id}" alt="${escapedHtml(node.description)}">`;
+    }
     if (node.kind === 'formula') {
       const tex = node.runs.map((run) => runHtml({ ...run, isGap: run.isGap && !isShown })).join('');
       // On one line, a comment would hide the rest of the formula. One with a brace may hold the end of a gap.

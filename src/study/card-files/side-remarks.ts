@@ -16,8 +16,9 @@ export function remarksOnSides(row: Row, sides: readonly Side[], { prompt, answe
   const missing = lostWords(sides.map(({ words = '' }) => words).join(' '), `${card} ${hidden}`);
   const remarks: Remark[] = lost.length > 0 ? [mediaRemark(row, 'media', lost)] : [];
   if (missing.length > 0) remarks.push({ row, kind: 'missing', detail: missing.join(' ') });
-  if (hidden.trim() !== '' && lostWords(hidden, card).length > 0)
+  if (hidden.trim() !== '' && lostWords(hidden, card).length > 0) {
     remarks.push({ row, kind: 'hidden', detail: hidden.replaceAll(/\s+/g, ' ').trim().slice(0, 300) });
+  }
   remarks.push(
     ...undrawnRemarks(
       row,
@@ -25,8 +26,10 @@ export function remarksOnSides(row: Row, sides: readonly Side[], { prompt, answe
     ),
   );
   const colours = sides.flatMap((side) => [...(side.colours ?? [])]);
-  if (sides.some((side) => (side.colours?.size ?? 0) > 1))
+  if (sides.some((side) => (side.colours?.size ?? 0) > 1)) {
     remarks.push({ row, kind: 'colours', detail: colours.map(([hue, words]) => `${hue}: ${words}`).join('; ') });
-  else if (colours.length > 0) remarks.push({ row, kind: 'oneColour', detail: colours.map(([hue]) => hue).join(', ') });
+  } else if (colours.length > 0) {
+    remarks.push({ row, kind: 'oneColour', detail: colours.map(([hue]) => hue).join(', ') });
+  }
   return remarks;
 }

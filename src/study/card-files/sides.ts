@@ -107,8 +107,9 @@ function mayHaveFormatting(field: string): boolean {
 /** A side that Quorum has exported. Only a formatted one has blocks, and its pictures are found by their ids. */
 export async function ownSide(cell: string, findImage: FindImage): Promise<Side> {
   const text = markdownIn(cell);
-  if (text === null)
+  if (text === null) {
     return /<(?:p|ul|ol|table|h3|blockquote|img)\b/.test(cell) ? htmlSide(cell, findImage) : plainSide(cell, true);
+  }
   const lost: string[] = [];
   for (const id of imageIdsIn(text)) if ((await findImage(id)) !== id) lost.push(id);
   return { plain: readField(cell, true), markdown: { text, unescaped: text }, lost };

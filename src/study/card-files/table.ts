@@ -69,8 +69,9 @@ export async function readTable(
 ): Promise<Result<CardTable, TableError>> {
   const lines = linesOf(text);
   const headers = readHeaders(lines);
-  for (const [key, value] of headers.values)
+  for (const [key, value] of headers.values) {
     if (key !== 'columns' && value.length > LONGEST_HEADER_CHARACTERS) return failed('longHeader');
+  }
   const standard = separatorIn(lines, headers);
   const isDeclared = headers.lines > 0 || isMarkdownTable(lines, standard, headers);
   const separators = isDeclared ? [standard] : fittingSeparators(lines, headers.lines, standard);

@@ -49,8 +49,9 @@ export function* importedDueDays({
   // A card may be gone although its text is not, because a gap was removed.
   const present = new Set(ownCards);
   for (const [card, day] of dueDays) {
-    if (present.has(card) && !suspended.has(card) && (rows.get(card)?.isOnlyImported ?? !rows.has(card)))
+    if (present.has(card) && !suspended.has(card) && (rows.get(card)?.isOnlyImported ?? !rows.has(card))) {
       yield [card, day];
+    }
   }
 }
 

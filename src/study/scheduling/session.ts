@@ -42,8 +42,9 @@ export function currentCard(session: Session): QueuedCard | undefined {
 export function firstGrades({ past }: Session): ReadonlyMap<string, Grade> {
   const first = new Map<string, Grade>();
   // The steps are visited backwards, so the grade that remains is the earliest.
-  for (let each = past; each; each = each.session.past)
+  for (let each = past; each; each = each.session.past) {
     if (each.step.kind === 'graded') first.set(each.step.card, each.step.grade);
+  }
   return first;
 }
 

@@ -55,8 +55,9 @@ function readWord({ vocabulary, synonyms }: CourseIndex, word: string, isLast: b
   const begun = isLast || !isKnown ? completionsOf(vocabulary, word) : [];
   const isFound =
     relatives.some((other) => isInflectionOf(word, other)) || (isLast && begun.length > 0) || hasOwnWord(word);
-  if (!isFound && word.length - (relatives[0] ?? word).length > LONGEST_ENDING)
+  if (!isFound && word.length - (relatives[0] ?? word).length > LONGEST_ENDING) {
     return { word, forms: new Map<string, number>(), isMissing: true, replacement: undefined };
+  }
   const corrected = isFound || isKnown || begun.length > 0 ? [] : correctionsOf(vocabulary, word);
   const forms = new Map<string, number>([
     ...begun.map((other) => [stemOf(other), BEGUN] as const),

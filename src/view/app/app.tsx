@@ -78,8 +78,9 @@ function Pages({ services, navigation, first }: AppProps) {
     // This runs after the first paint, so a screen whose data loaded quickly may already have moved the focus.
     if (isNewScreen && isFocusTaken(focusOnLeaving.current)) return;
     // Between the entries of one screen, such as those of its footnotes, the browser restores the scroll position.
-    if (!isNewScreen && !move?.isNewEntry && !move?.isOtherQuery)
+    if (!isNewScreen && !move?.isNewEntry && !move?.isOtherQuery) {
       return isFolded(fragment) ? arrive(fragment) : undefined;
+    }
     if (move?.viewpoint) return returnTo(move.viewpoint);
     if (move || fragment) arrive(fragment);
   }, [page, move]);

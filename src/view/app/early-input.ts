@@ -26,8 +26,9 @@ export async function keepingEarlyInput(root: HTMLElement, takeOver: () => void)
   for (const { control, key, value } of entered) {
     const field = now(control);
     if (field[key] !== value) field[key] = value;
-    for (const type of key === 'open' ? ['toggle'] : ['input', 'change'])
+    for (const type of key === 'open' ? ['toggle'] : ['input', 'change']) {
       field.dispatchEvent(new Event(type, { bubbles: true }));
+    }
     // Preact renders in between, so that the next handler knows of this change.
     await Promise.resolve();
   }

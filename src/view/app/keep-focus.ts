@@ -41,8 +41,9 @@ function handOn(lost: Element, removal: MutationRecord, changes: readonly Mutati
   if (!isAwaited()) focusFirst(isAdded(title()) ? [title()] : [...findSameLinks(lost).filter(isAdded), ...added]);
   clearTimeout(waiting);
   waiting = setTimeout(() => {
-    if (document.activeElement === document.body && !isAwaited())
+    if (document.activeElement === document.body && !isAwaited()) {
       focusFirst([nextSibling, previousSibling, target, title()]);
+    }
   }, LOADING_MS);
 }
 

@@ -13,8 +13,9 @@ export function keepFolds(): () => void {
   for (const fold of existing) titles.delete(titleOf(fold));
   for (const fold of existing) if (fold.open) titles.add(titleOf(fold));
   const observer = new MutationObserver(() => {
-    for (const fold of document.querySelectorAll('details'))
+    for (const fold of document.querySelectorAll('details')) {
       if (!existing.has(fold) && titles.has(titleOf(fold))) fold.open = true;
+    }
   });
   observer.observe(document.body, { childList: true, subtree: true });
   return () => observer.disconnect();

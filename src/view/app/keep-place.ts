@@ -92,8 +92,9 @@ function revealFocus(): void {
   if (focused === focusOutOfView || !focused?.matches('input, select, textarea, [tabindex="-1"]:not(main, h1)')) return;
   const { top, bottom } = focused.getBoundingClientRect();
   const footTop = document.querySelector('[data-foot]')?.getBoundingClientRect().top ?? innerHeight;
-  if (top < 0 || bottom > Math.min(footTop, innerHeight))
+  if (top < 0 || bottom > Math.min(footTop, innerHeight)) {
     focused.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+  }
 }
 
 function beginsInView(element: Element): boolean {

@@ -33,8 +33,9 @@ export async function start(): Promise<void> {
   const styles = stylesOfPage(currentPath());
   let [first] = await Promise.all([opening, !isFirstQuestion && styles]);
   // A tap on a remembered step changes the address (`public/boot.js`), and Today need not be started then.
-  if (first.path !== currentPath())
+  if (first.path !== currentPath()) {
     [first] = await Promise.all([openPage(currentPath(), services.content), stylesOfPage(currentPath())]);
+  }
   const app = <App services={services} navigation={navigation} first={first} />;
   await keepingEarlyInput(root, () => {
     // A prerendered page says which path it is for. The shell, which is served for any address, does not. A page

@@ -62,8 +62,9 @@ function followScreenKeyboard(): void {
   viewport.addEventListener('resize', () => {
     measure();
     // The buttons have moved up with the keyboard, and may now cover the field.
-    if (document.activeElement?.matches('input[type=text]'))
+    if (document.activeElement?.matches('input[type=text]')) {
       document.activeElement.scrollIntoView({ block: 'nearest' });
+    }
   });
   measure();
 }

@@ -8,8 +8,9 @@ const lists = [...records, ...shellBlocks].filter(hasOwnShell);
 const recipes = shellBlocks.filter((block) => !hasOwnShell(block));
 
 test('a record either brings its own servers or lets `npm run field` start them', () => {
-  for (const { id, lines } of records.filter((list) => !hasOwnShell(list)))
+  for (const { id, lines } of records.filter((list) => !hasOwnShell(list))) {
     expect(lines).toEqual([`npm run field ${id}`]);
+  }
 });
 
 test('`npm run field` knows what each list has to print', () => {
@@ -28,8 +29,9 @@ test.each(lists)('$id keeps to a folder, ports and servers of its own', ({ lines
   expect(preparation).toMatch(/^free 274\d\d.*(\bready \$|; start$|^start primary)/ms);
 
   const checked = /^free (.*)$/m.exec(preparation)?.[1]?.split(' ');
-  for (const [, port] of text.matchAll(/(?:127\.0\.0\.1[: ]|-p |port[ =])(\d+)(?![\d$])/gi))
+  for (const [, port] of text.matchAll(/(?:127\.0\.0\.1[: ]|-p |port[ =])(\d+)(?![\d$])/gi)) {
     expect(checked).toContain(port);
+  }
   if (text.includes('etcdctl')) expect(preparation).toMatch(/^export ETCDCTL_ENDPOINTS=127\.0\.0\.1:27411/m);
   if (text.includes('psql')) expect(preparation).toMatch(/^export PGHOST=\$dir /m);
   expect(text).not.toMatch(/redis-cli (?!-p )|zkCli|localhost|\b(pkill|killall|sudo)\b/);

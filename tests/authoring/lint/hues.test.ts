@@ -29,6 +29,7 @@ test('a colour in which text cannot be read is refused', () => {
 test('the check knows the same hues and backgrounds as the stylesheet', () => {
   const css = readFileSync('src/view/ui/styles/tokens.css', 'utf8');
   expect([...css.matchAll(/\[data-hue='(\w+)'\]/g)].map(([, name]) => name)).toEqual(builtInHues);
-  for (const [index, name] of ['paper', 'sheet', 'sunk'].entries())
+  for (const [index, name] of ['paper', 'sheet', 'sunk'].entries()) {
     expect(css).toContain(`--${name}: light-dark(${surfaces.light[index]}, ${surfaces.dark[index]});`);
+  }
 });

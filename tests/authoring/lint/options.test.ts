@@ -105,6 +105,7 @@ test('an option that refers to the others must be worded so that it stays last',
   const issuesWith = (text: string) =>
     issuesAfter(({ section }) => Object.assign(section.guess!.options[0] ?? {}, { text }));
   expect(issuesWith('Both of these')).toEqual([]);
-  for (const text of ['Do both of these', 'Later than in the first option'])
+  for (const text of ['Do both of these', 'Later than in the first option']) {
     expect(issuesWith(text)).toEqual([expect.stringContaining(`guess.options: “${text}” refers to other options`)]);
+  }
 });

@@ -48,8 +48,9 @@ const ask = (change: Partial<Ask> = {}): Ask => ({
 test('a sound record, and everything that may name it, has no issues', () => {
   expect(
     issuesWithRecord((fixture) => {
-      for (const thing of [first(fixture.cards), first(fixture.items), first(fixture.concepts)])
+      for (const thing of [first(fixture.cards), first(fixture.items), first(fixture.concepts)]) {
         Object.assign(thing, { records: [record] });
+      }
       Object.assign(fixture.section.screens[0]?.blocks[0] ?? {}, { records: [record] });
       fixture.section.screens[1]?.blocks.push({ kind: 'record', id: record, ask: ask() });
     }),

@@ -66,8 +66,9 @@ describe('in a strict course, an option that stands for the others', () => {
     [6, true],
     [7, false],
   ])('may be the key in %i of 12 questions with three options: %s', (keys, isFair) => {
-    for (const text of ['Both engines', 'Neither of them', 'In either harbour'])
+    for (const text of ['Both engines', 'Neither of them', 'In either harbour']) {
       expect(strictIssues(keysFollowChance, offer(soundFixture(), text, 12, keys))).toHaveLength(isFair ? 0 : 1);
+    }
   });
 
   test('is counted in twins too, and the message names the questions', () => {
@@ -94,6 +95,7 @@ test('the content check applies these rules, and refuses a card that only "At wo
     fixture.cards[0]!.paragraph = 'two-harbours#long-way';
     fixture.cards[1]!.paragraph = 'two-harbours#aside';
   }).join('\n');
-  for (const words of ['has been replaced', 'aside is folded', '“Both” is the key in 0'])
+  for (const words of ['has been replaced', 'aside is folded', '“Both” is the key in 0']) {
     expect(issues).toContain(words);
+  }
 });

@@ -75,10 +75,11 @@ test('the twin of a number has its own answer, which no tolerance may share with
       { value: { answer: 2000, prompt: '2,000 boats sail. How many?', twin: { answer: '10 boats' } } },
     ],
   });
-  for (const [unit, answer] of Object.entries({ boats: '1', people: '1', ms: '1 ms' }))
+  for (const [unit, answer] of Object.entries({ boats: '1', people: '1', ms: '1 ms' })) {
     expect(from({ ...numeric, unit, twin: { ...twin, answer: 1 } })).toMatchObject({
       value: [{ value: { twin: { answer } } }, { value: { answer: 1 } }],
     });
+  }
   expect(from({ ...numeric, twin: { ...twin, answer: 12 } })).toMatchObject({ error: { path: 'twin.answer' } });
 });
 

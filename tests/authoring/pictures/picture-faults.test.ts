@@ -38,7 +38,7 @@ test('the guides have a sound example of every kind, and of a step', () => {
   expect(steps.map(faultsOf)).toEqual([[], []]);
   const asks = examplesIn('write-a-step');
   expect(asks).toHaveLength(2);
-  for (const ask of asks)
+  for (const ask of asks) {
     expect(
       faultsOf({
         picture: examples['chart'],
@@ -46,6 +46,7 @@ test('the guides have a sound example of every kind, and of a step', () => {
         ...(ask['targets'] !== undefined && { picture: examples['table'] }),
       }),
     ).toEqual([]);
+  }
 });
 
 test.each([

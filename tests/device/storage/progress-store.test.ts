@@ -251,10 +251,12 @@ describe.each(implementations)('a store %s', (_name, create) => {
     const store = create();
     const memory = { stability: 9, difficulty: 5, lastDay: DAY - 1, dueDay: DAY + 3 };
     const cards = Array.from({ length: 1001 }, (_, index) => ({ card: `own.k${index}.front`, memory }));
-    for (const some of [cards.slice(0, 500), cards.slice(500)])
+    for (const some of [cards.slice(0, 500), cards.slice(500)]) {
       await valueOf(store.append([{ kind: 'schedulesImported', cards: some }], noon));
-    for (const card of ['own.k1.front', 'never-graded'])
+    }
+    for (const card of ['own.k1.front', 'never-graded']) {
       await valueOf(store.append([{ kind: 'cardSuspended', card }], noon));
+    }
     await grade(store, 'lease', 'good', NOON_MS, { dueDay: DAY + 3 });
     const touched = await valueOf(store.touchedCards());
     expect(touched.map(({ card }) => card).sort()).toEqual(['lease', 'never-graded', 'own.k1.front']);
@@ -317,8 +319,9 @@ describe.each(implementations)('a store %s', (_name, create) => {
     await fc.assert(
       fc.asyncProperty(arrivals, fc.integer({ min: 1, max: 9 }), async (events, piece) => {
         const store = create();
-        for (let from = 0; from < events.length; from += piece)
+        for (let from = 0; from < events.length; from += piece) {
           await valueOf(store.merge(events.slice(from, from + piece)));
+        }
         expect(await valueOf(store.events())).toEqual(inOrder(events));
         expect(await allRows(store)).toEqual(replayed(events));
         store.close();

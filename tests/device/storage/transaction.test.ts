@@ -39,8 +39,9 @@ test('a write fails if the disk turns out to be full after its last request has 
     const request = put.call(this, value, key);
     // The head of the log is written last. A browser aborts with an error of its own, which only this method can do.
     const transaction = this.transaction as unknown as { _abort: (name: string) => void };
-    if (key === 'head')
+    if (key === 'head') {
       request.addEventListener('success', () => setImmediate(() => transaction._abort('QuotaExceededError')));
+    }
     return request;
   });
   expect(await errorOf(write())).toMatchObject({ kind: 'quota' });

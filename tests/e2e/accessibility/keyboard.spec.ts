@@ -55,8 +55,9 @@ const keysOf = (page: Page): Keys => ({
   },
   turn: async (radios, from, to) => {
     await tabTo(page, radios);
-    for (let turn = 0; turn < Math.abs(to - from); turn++)
+    for (let turn = 0; turn < Math.abs(to - from); turn++) {
       await page.keyboard.press(to > from ? 'ArrowRight' : 'ArrowLeft');
+    }
   },
 });
 
@@ -93,10 +94,11 @@ async function readByKeys(page: Page, worked: readonly Step[]): Promise<void> {
   }
 }
 
-for (const kind of usedActions().filter((each) => each !== 'own-words'))
+for (const kind of usedActions().filter((each) => each !== 'own-words')) {
   test(`a step of the kind “${kind}” can be missed and tried again`, async ({ page }) => {
     await missAndSolve(page, await openStep(page, kind));
   });
+}
 
 test('several things in a picture can be marked, missed and marked again', async ({ page }) => {
   await missAndSolve(page, await openStep(page, ({ ask }) => ask?.kind === 'point' && ask.isSeveral === true));

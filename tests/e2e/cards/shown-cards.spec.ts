@@ -186,13 +186,14 @@ test('code that is not marked is set as code, breaks between its names, and keep
   const brokenWords = await page.getByRole('group', { name: 'Card' }).evaluate((card) => {
     const texts = document.createTreeWalker(card, NodeFilter.SHOW_TEXT);
     const broken: string[] = [];
-    for (let text = texts.nextNode(); text; text = texts.nextNode())
+    for (let text = texts.nextNode(); text; text = texts.nextNode()) {
       for (const { 0: word, index } of text.textContent!.matchAll(/\w+/g)) {
         const range = new Range();
         range.setStart(text, index);
         range.setEnd(text, index + word.length);
         if (new Set(Array.from(range.getClientRects(), ({ top }) => top)).size > 1) broken.push(word);
       }
+    }
     return broken;
   });
   expect(brokenWords).toEqual([]);

@@ -135,7 +135,7 @@ for (const [kind, path] of Object.entries({
   'recorded run': '5.2/changing-the-members',
   'hash ring': '5.3/splitting-the-data',
   'map of models': '5.3/orders-a-reader-may-see',
-}))
+})) {
   test(`an article with a ${kind} is prerendered at its final height`, async ({ page }) => {
     const height = () => page.locator('[data-article]').evaluate(({ clientHeight }) => clientHeight);
     await page.route('**/boot.js', (route) => route.abort(), { times: 1 });
@@ -147,3 +147,4 @@ for (const [kind, path] of Object.entries({
     await nextFrame(page);
     expect(await height()).toBe(prerendered);
   });
+}

@@ -121,8 +121,9 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   const added = await offers.getByText('Added since you finished').count();
   await expect(offers.locator('a[href*="/learn/"]')).toHaveCount(Math.max(3, added));
   await expect(offers.locator(`a[href*="/${hook!.startsAt}/"], a[href*="/${hook!.goesDeeperIn}/"]`)).toHaveCount(0);
-  for (const words of [quote!.text, ...leadsTo.map(({ name }) => name)])
+  for (const words of [quote!.text, ...leadsTo.map(({ name }) => name)]) {
     await expect(page.getByText(words)).toBeVisible();
+  }
   await tap(page, '9 of 10 in check 5.3: see your answers');
   await expect(heading(page, 'Passed: 9 of 10')).toBeVisible();
   await open(page, '');

@@ -21,7 +21,7 @@ const outages = readdirSync(folder).map((name): { id: string } =>
   JSON.parse(readFileSync(`${folder}/${name}`, 'utf8')),
 );
 
-for (const [{ id }, details] of walk(outages, keysOf))
+for (const [{ id }, details] of walk(outages, keysOf)) {
   lookingTest(`every moment of ${id} fits a phone, and nothing in it overlaps`, details, async ({ page }) => {
     const faults: string[] = [];
     for (const width of [360, 320]) {
@@ -36,6 +36,7 @@ for (const [{ id }, details] of walk(outages, keysOf))
     await page.getByRole('link', { name: 'All outages' }).click();
     await expect(page.getByRole('link', { name: /✓ finished/ })).toHaveAttribute('href', new RegExp(`/${id}/$`));
   });
+}
 
 const offer = (page: Page) => page.getByRole('link', { name: /^This week’s real outage/ });
 
@@ -147,6 +148,7 @@ test('the search and a printout have the evidence and the answers', async ({ pag
     /the log began to fail/,
     /would stop at the first missing file/,
     /^Two numbers matter for a backup/,
-  ])
+  ]) {
     await expect(page.getByText(words)).toBeVisible();
+  }
 });

@@ -44,7 +44,7 @@ async function goTo(page: Page, section: Lesson, at: number): Promise<void> {
   await expect(page.locator('[data-opens-step]')).toBeVisible();
 }
 
-for (const kind of ['read', ...usedActions()])
+for (const kind of ['read', ...usedActions()]) {
   test(`a step of the kind “${kind}” forces no layout`, async ({ page }) => {
     const { path, section, at } = findStep((step, index) => index > 0 && kindOf(step) === kind);
     await open(page, path);
@@ -57,3 +57,4 @@ for (const kind of ['read', ...usedActions()])
       await expect(page.locator('[data-opens-step]')).toBeFocused();
     }
   });
+}

@@ -108,7 +108,7 @@ const kindsOf = ({ ask, picture }: Step): readonly string[] => [
   picture?.kind ?? 'no picture of its own',
 ];
 
-for (const [section, details] of walk(sectionsInSteps(), ({ steps }) => steps.flatMap(kindsOf)))
+for (const [section, details] of walk(sectionsInSteps(), ({ steps }) => steps.flatMap(kindsOf))) {
   test(
     `every step of ${section.id} fits, and shows the reason for each wrong answer and for the right one`,
     details,
@@ -117,6 +117,7 @@ for (const [section, details] of walk(sectionsInSteps(), ({ steps }) => steps.fl
       await walkThroughSection(page, section);
     },
   );
+}
 
 test('the parts of a picture stay where they are while a mistake and the answer play out', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 1000 });
@@ -183,7 +184,7 @@ const smallestLetters = (page: Page): Promise<number> =>
     ),
   );
 
-for (const path of ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-counts-as-committed'])
+for (const path of ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-counts-as-committed']) {
   test(`the words in the pictures of ${path} have 13 px on small phones, and grow with the text`, async ({ page }) => {
     const section = coreSection(path.slice(4));
     await open(page, `learn/${path}/`);
@@ -210,6 +211,7 @@ for (const path of ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-cou
       }
     }
   });
+}
 
 async function swipe(page: Page, from: { x: number; y: number }, across: number, down: number): Promise<void> {
   const session = await page.context().newCDPSession(page);
@@ -246,7 +248,7 @@ for (const [width, height, text] of [
   [320, 568, 'larger'],
   [360, 740, 'larger'],
   [740, 360, 'usual'],
-] as const)
+] as const) {
   test(`at ${width} × ${height} with ${text} text, a dial is in view with its picture, and Check only with the dial`, async ({
     page,
   }) => {
@@ -259,6 +261,7 @@ for (const [width, height, text] of [
     await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
     for (const part of [picture(page), dial, check]) await expect(part).toBeInViewport({ ratio: 0.99 });
   });
+}
 
 test('on a step that has to scroll, no button covers the options', async ({ page }) => {
   await page.setViewportSize({ width: 740, height: 360 });

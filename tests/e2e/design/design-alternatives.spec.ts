@@ -37,7 +37,7 @@ test('Redis is compared with another placement, with what differs, its price, it
   await expect(page).toHaveURL(/zones=3&/);
 });
 
-for (const setUp of ['redis/#v=1', 'postgresql/#standbys=2&names=any-1-BC&v=1'])
+for (const setUp of ['redis/#v=1', 'postgresql/#standbys=2&names=any-1-BC&v=1']) {
   test(`neither the verdict of ${setUp} nor its export says how to operate a server`, async ({ page }) => {
     await open(page, `design/${setUp}`);
     expect(await exportedReview(page)).not.toMatch(PRESCRIPTION);
@@ -45,6 +45,7 @@ for (const setUp of ['redis/#v=1', 'postgresql/#standbys=2&names=any-1-BC&v=1'])
     await expect(page.locator('main [role=group]').first()).toBeAttached();
     expect((await page.locator('main [role=group]').allTextContents()).join()).not.toMatch(PRESCRIPTION);
   });
+}
 
 test('a verdict, its review and its export name the losses that the model does not see', async ({ page }) => {
   const loss = /One partition and the resulting failover then lose commits/;

@@ -59,7 +59,7 @@ async function onAnotherDevice(page: Page, browser: Browser, siteUrl: string): P
   return other;
 }
 
-for (const release of [lastRelease, levelsRelease])
+for (const release of [lastRelease, levelsRelease]) {
   test(
     `a review keeps its answers, ticks and accepted risks, from ${release.id} and back`,
     release === lastRelease ? {} : olderReleases,
@@ -97,6 +97,7 @@ for (const release of [lastRelease, levelsRelease])
       await site.close();
     },
   );
+}
 
 test(
   'a review keeps its answers, ticks and accepted risks, from 1.5.0 and back',

@@ -34,8 +34,9 @@ test('with seven members or two data centres, the zones, the last step and every
     const now = page.getByRole('group', { name: 'Now' });
     await expect(now).toContainText(state);
     const harm = page.getByRole('img', { name: /^A timeline/ }).getByText('an acknowledged write is lost');
-    for (const part of [page.getByText(zone, { exact: true }), harm, now])
+    for (const part of [page.getByText(zone, { exact: true }), harm, now]) {
       await expect(part).toBeInViewport({ ratio: 0.99 });
+    }
   }
 });
 

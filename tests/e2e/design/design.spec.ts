@@ -26,8 +26,9 @@ test('offline, an engineer gets from Practise to the run, tries the change and t
   await installed(page);
   const optional = siteBytes(thisVersion.outDir).optional.filter(({ file }) => isDesignCode(file));
   expect(optional.length).toBeGreaterThan(2);
-  for (const { file } of optional)
+  for (const { file } of optional) {
     await expect.poll(() => page.evaluate(async (path) => (await caches.match(`/${path}`))?.ok, file)).toBe(true);
+  }
   await context.setOffline(true);
   await open(page, 'practise/');
   await page.getByRole('link', { name: 'Test your design' }).click();
@@ -217,7 +218,7 @@ test.describe('on a phone of 360 × 740', () => {
   const models = ['postgresql', 'redis', 'etcd', 'kafka', 'cassandra', 'lock', 'retry', 'outbox'];
   // The databases and the patterns each come with code of their own.
   const kindsOf = (model: string) => [['lock', 'retry', 'outbox'].includes(model) ? 'pattern' : 'database'];
-  for (const [model, details] of walk(models, kindsOf))
+  for (const [model, details] of walk(models, kindsOf)) {
     test(
       `the verdict on the defaults of ${model} starts on screen, and late results don’t move it`,
       details,
@@ -239,6 +240,7 @@ test.describe('on a phone of 360 × 740', () => {
         expect((row?.y ?? Infinity) + (row?.height ?? 0)).toBeLessThanOrEqual(foot?.y ?? 0);
       },
     );
+  }
 });
 
 test.describe('without the service worker', () => {

@@ -40,8 +40,9 @@ async function watchMotion(page: Page): Promise<() => Promise<readonly string[]>
   await page.addInitScript(() => {
     const moved: Element[] = [];
     Reflect.set(window, 'moved', moved);
-    for (const kind of ['animationstart', 'transitionrun'])
+    for (const kind of ['animationstart', 'transitionrun']) {
       document.addEventListener(kind, ({ target }) => moved.push(target as Element));
+    }
   });
   return () =>
     page.evaluate(() => {

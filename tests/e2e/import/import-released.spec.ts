@@ -136,7 +136,7 @@ for (const {
   added = 0,
   hasDecks = false,
   isStoredCorrectly = false,
-} of files)
+} of files) {
   test(
     `what ${release} imported is found again, and it syncs two decks with the same guids and questions`,
     release === LAST_RELEASE ? {} : olderReleases,
@@ -184,3 +184,4 @@ for (const {
       });
     },
   );
+}

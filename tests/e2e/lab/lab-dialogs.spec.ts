@@ -41,8 +41,9 @@ const focusedName = (page: Page): Promise<string> =>
 /** Like Android's Back, this reaches the browser as a close request, and the page sees no key. */
 async function requestClose(page: Page): Promise<void> {
   await page.evaluate(() => {
-    for (const type of ['keydown', 'keyup'])
+    for (const type of ['keydown', 'keyup']) {
       addEventListener(type, (event) => event.stopImmediatePropagation(), { capture: true, once: true });
+    }
   });
   await page.keyboard.press('Escape');
 }
@@ -58,7 +59,7 @@ for (const { name, opener, words, move, told } of kinds) {
       () => page.touchscreen.tap(4, 400),
       () => page.mouse.click(4, 200),
     ];
-    for (const close of ways)
+    for (const close of ways) {
       for (const hasTabbed of [false, true]) {
         await opener(page).press('Enter');
         await expectFocusOn(page, words);
@@ -68,6 +69,7 @@ for (const { name, opener, words, move, told } of kinds) {
         await expect(opener(page)).toBeFocused();
         await expectAnnounced(page, 'Dialog closed.');
       }
+    }
     expect([page.url(), await page.evaluate(() => history.length), await moment(page)]).toEqual(before);
   });
 

@@ -94,8 +94,9 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
   await open(page, 'lab/');
   await expect(page.locator('main header').first()).toContainText('Raft');
   await expect(page.getByRole('list', { name: 'Active faults' })).toHaveCount(0);
-  for (const name of ['Protocol: Raft', 'Quorum register', 'Start your own run', 'Configure'])
+  for (const name of ['Protocol: Raft', 'Quorum register', 'Start your own run', 'Configure']) {
     await button(page, name).tap();
+  }
   const dialog = page.getByRole('dialog');
   const type = async (label: RegExp, value: string) => {
     await dialog.getByRole('textbox', { name: label }).fill(value);
@@ -149,8 +150,9 @@ test('on a phone that lies on its side, the whole lab is in view', async ({ page
   await open(page, 'lab/');
   await button(page, 'Start your own run').tap();
   const logs = page.getByRole('table', { name: 'Logs' });
-  for (const part of [labNode(page, 'A'), labNode(page, 'E'), logs, narration(page), button(page, 'Play')])
+  for (const part of [labNode(page, 'A'), labNode(page, 'E'), logs, narration(page), button(page, 'Play')]) {
     await expect(part).toBeInViewport({ ratio: 0.99 });
+  }
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(phone.width);
 });
 

@@ -69,8 +69,9 @@ test('on a phone, the cells of a wordy table stand below each other with the nam
 }) => {
   await open(page, 'learn/5.1/the-silence-has-three-meanings/#errors-and-outcomes');
   const cells = page.locator('#errors-and-outcomes tbody tr').first().locator('td');
-  for (const [index, name] of ['Error', 'Did it take effect?', 'What to do'].entries())
+  for (const [index, name] of ['Error', 'Did it take effect?', 'What to do'].entries()) {
     await expect(cells.nth(index).getByText(name, { exact: true })).toBeVisible();
+  }
   const lefts = await cells.evaluateAll((all) => all.map((cell) => cell.getBoundingClientRect().left));
   expect(lefts).toEqual([lefts[0], lefts[0], lefts[0]]);
 });

@@ -37,7 +37,7 @@ async function expectSteady(page: Page, ...names: string[]): Promise<void> {
   expect(await looks(), page.url()).toEqual(before);
 }
 
-for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LAPTOP])
+for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LAPTOP]) {
   test(`footers stay the same after an answer at ${size.width} × ${size.height}`, async ({ page }) => {
     await page.setViewportSize(size);
     for (const kind of usedActions().filter((each) => each !== 'own-words')) {
@@ -53,6 +53,7 @@ for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LA
     await playOutage(page, async (state) => void (state !== 'step 1' && looks.add(await lookOf(page, 'Back'))));
     expect([...looks]).toHaveLength(1);
   });
+}
 
 test('on a phone, a step’s actions stand apart, each on one line', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });

@@ -155,8 +155,9 @@ test('a check takes only the keyboard, with its confidence buttons right below t
     await page.keyboard.press('Enter');
     await expect.poll(() => openItem(page, '5.1').then(Boolean, () => false)).toBe(true);
     const answer = responseTo(await openItem(page, '5.1'), true);
-    for (const [index] of ('chosen' in answer ? [answer.chosen].flat() : []).entries())
+    for (const [index] of ('chosen' in answer ? [answer.chosen].flat() : []).entries()) {
       await page.keyboard.press(String(index + 1));
+    }
     if ('order' in answer) await press(page, page.getByRole('button', { name: /^Move down/ }).first());
     if ('value' in answer) {
       await page.keyboard.type(String(answer.value));
@@ -181,7 +182,7 @@ test('the slash opens the search unless the page has its own field', async ({ pa
   await expect(page.getByLabel('Search cards')).toBeFocused();
 });
 
-for (const [name, size] of Object.entries({ laptop: LAPTOP, tablet: TABLET }))
+for (const [name, size] of Object.entries({ laptop: LAPTOP, tablet: TABLET })) {
   test(`Learn shows every section and check at once on a ${name}`, async ({ page }) => {
     test.skip(hasAdditions(), 'This budget is for the course without added content.');
     await page.setViewportSize(size);
@@ -190,6 +191,7 @@ for (const [name, size] of Object.entries({ laptop: LAPTOP, tablet: TABLET }))
     await expect(links).toHaveCount(27);
     for (const link of await links.all()) await expect(link).toBeInViewport({ ratio: 0.99 });
   });
+}
 
 test('a module’s card on the first screen opens the module', async ({ page }) => {
   await open(page, '');

@@ -99,8 +99,9 @@ test('the ten cards and the table of questions take at most three sheets, even w
   const text = await printed(page);
   expect(text.match(/The catch/g)).toHaveLength(10);
   expect(text).toContain('Understand blast radius.');
-  for (const format of ['A4', 'Letter'])
+  for (const format of ['A4', 'Letter']) {
     expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)?.length).toBeLessThanOrEqual(3);
+  }
 });
 
 test('the table of questions prints with room for the answers', async ({ page }) => {
@@ -111,7 +112,7 @@ test('the table of questions prints with room for the answers', async ({ page })
 for (const { attempts, listed } of [
   { attempts: 5, listed: 5 },
   { attempts: 30, listed: 3 },
-])
+]) {
   test(`a course record of ${attempts} attempts takes one sheet with its note, even with the largest text`, async ({
     page,
     site,
@@ -120,8 +121,9 @@ for (const { attempts, listed } of [
     const { backup } = await studiedFor(await readCourse(root), async (learner, course) => {
       await passedAll(learner, course);
       // The learner has failed once and passed three times so far.
-      for (let seed = 4; seed < attempts; seed++)
+      for (let seed = 4; seed < attempts; seed++) {
         await learner.takeCheck(course.bank, { items: drawCheck(course.bank, seed), answered: 10, missed: [1, 4, 8] });
+      }
     });
     await page.clock.setFixedTime(now.at + 60 * 86_400_000);
     await restoreBackup(page, site.url, backup);
@@ -133,6 +135,8 @@ for (const { attempts, listed } of [
     await expect(page.getByText(/^This record is self-assessed/)).toBeVisible();
     await expect(page.getByRole('link', { name: /of 10, .* 2026/ })).toHaveCount(listed);
     await expect(page.getByRole('link', { name: /of 10, passed ·/ })).toHaveCount(3);
-    for (const format of ['A4', 'Letter'])
+    for (const format of ['A4', 'Letter']) {
       expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+    }
   });
+}

@@ -36,7 +36,7 @@ async function expectToStay(text: Locator, sizes: readonly ViewportSize[]): Prom
   }
 }
 
-for (const path of ['learn/5.1/slow-or-dead/#one-page', 'revise/5.1/'])
+for (const path of ['learn/5.1/slow-or-dead/#one-page', 'revise/5.1/']) {
   test(`the text being read stays on screen in ${path}`, async ({ page }) => {
     await open(page, path);
     await placeIsKept(page);
@@ -49,6 +49,7 @@ for (const path of ['learn/5.1/slow-or-dead/#one-page', 'revise/5.1/'])
     await expectToStay(text, [SIDEWAYS, LAPTOP, TABLET, UPRIGHT]);
     expect(await scrollTop()).toBeCloseTo(before, -1);
   });
+}
 
 test('a step’s verdict stays on screen', async ({ page }) => {
   await openStep(page, 'dial');

@@ -18,8 +18,9 @@ const coveredWords = (page: Page): Promise<readonly string[]> =>
       const { left, right, top, height } = range.getBoundingClientRect();
       const isSeenAt = (x: number): boolean =>
         document.elementFromPoint(x, top + height / 2) === texts.currentNode.parentElement;
-      if ((left < inset && isSeenAt(left + 1)) || (right > innerWidth - inset && isSeenAt(right - 1)))
+      if ((left < inset && isSeenAt(left + 1)) || (right > innerWidth - inset && isSeenAt(right - 1))) {
         covered.push(texts.currentNode.textContent ?? '');
+      }
     }
     return covered;
   }, INSET_PX);
@@ -27,7 +28,7 @@ const coveredWords = (page: Page): Promise<readonly string[]> =>
 for (const [width, height] of [
   [852, 393],
   [932, 430],
-] as const)
+] as const) {
   test(`on an iPhone of ${width} px that lies on its side, the camera covers no words`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const devTools = await page.context().newCDPSession(page);
@@ -48,3 +49,4 @@ for (const [width, height] of [
       await expectClear(`/${path}`);
     }
   });
+}

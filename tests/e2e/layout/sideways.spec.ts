@@ -37,8 +37,13 @@ test('a puzzle shows its goal, all its machines and its buttons at once', async 
   await openPuzzle(page, 'puzzles/one-vote-each/');
   const timers = action(page, 'times out');
   await expect(timers).toHaveCount(3);
-  for (const part of [...(await timers.all()), page.locator('[data-goal]'), page.getByRole('button', { name: 'Hint' })])
+  for (const part of [
+    ...(await timers.all()),
+    page.locator('[data-goal]'),
+    page.getByRole('button', { name: 'Hint' }),
+  ]) {
     await expect(part).toBeInViewport({ ratio: 1 });
+  }
   await timers.last().tap();
   await expectMoves(page, 1);
 });

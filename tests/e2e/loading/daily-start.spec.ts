@@ -45,7 +45,7 @@ async function expectSameWithAllStyles(page: Page, selector: string): Promise<vo
 for (const viewport of [
   { width: 360, height: 740 },
   { width: 1280, height: 800 },
-])
+]) {
   test(`the small stylesheet is enough for Today and the first card, ${viewport.width} px wide`, async ({
     page,
     site,
@@ -59,6 +59,7 @@ for (const viewport of [
     await expect(page.getByRole('button', { name: 'Show answer' })).toBeEnabled();
     await expectSameWithAllStyles(page, 'body *');
   });
+}
 
 test('a page beyond the daily path waits for the whole stylesheet, and the first card does not', async ({
   page,

@@ -33,7 +33,7 @@ async function beforeTheApp(page: Page, address: string, act: () => Promise<unkn
   await started(page);
 }
 
-for (const isRight of [true, false])
+for (const isRight of [true, false]) {
   test(`the first question keeps a ${isRight ? 'right' : 'wrong'} answer`, async ({ page }) => {
     await beforeTheApp(page, '', async () => {
       await firstAnswer(page, isRight).click();
@@ -42,6 +42,7 @@ for (const isRight of [true, false])
     await expect(page.locator(`[data-verdict=${isRight}]`)).toBeFocused();
     await expect.poll(() => storedRows(page, 'prompt')).toMatchObject([{ prompt: 'hook', isRight }]);
   });
+}
 
 test('a search that was typed and sent early finds its results, and typing goes on at the caret', async ({ page }) => {
   const field = page.getByRole('searchbox');
@@ -129,7 +130,7 @@ async function enter(field: Locator): Promise<() => Promise<void>> {
 }
 
 test('every prerendered page keeps its open folds and what was entered in each kind of field', async ({ context }) => {
-  for (const address of addresses.filter(hasFields))
+  for (const address of addresses.filter(hasFields)) {
     await test.step(`/${address}`, async () => {
       const page = await context.newPage();
       const checks: (() => Promise<void>)[] = [];
@@ -160,6 +161,7 @@ test('every prerendered page keeps its open folds and what was entered in each k
       await page.evaluate(() => localStorage.removeItem('quorum.first'));
       await page.close();
     });
+  }
 });
 
 test('a worked example that was opened early isn’t replaced by a new review', async ({ page }) => {

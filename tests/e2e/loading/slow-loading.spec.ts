@@ -9,12 +9,14 @@ test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 function watchControls(): void {
   const tops = new Map<Element, Set<number>>();
   const note = (): void => {
-    for (const control of document.querySelectorAll('main section :is(button, summary)'))
-      if (control.checkVisibility())
+    for (const control of document.querySelectorAll('main section :is(button, summary)')) {
+      if (control.checkVisibility()) {
         tops.set(
           control,
           (tops.get(control) ?? new Set<number>()).add(Math.round(control.getBoundingClientRect().top + scrollY)),
         );
+      }
+    }
   };
   new MutationObserver(note).observe(document.body, { childList: true, subtree: true });
   Reflect.set(window, 'movedControls', () =>
@@ -33,7 +35,7 @@ test('no control of Settings moves while the page loads', async ({ page, site })
   expect(await page.evaluate('movedControls()')).toEqual([]);
 });
 
-for (const address of ['cards/cram/?from=mine', 'review/'])
+for (const address of ['cards/cram/?from=mine', 'review/']) {
   test(`${address} asks a formatted card only once it can be read`, async ({ page }) => {
     await beginCard(page, 'What is a **lease**?', 'A lock that expires');
     await askForMarkdown(page);
@@ -49,3 +51,4 @@ for (const address of ['cards/cram/?from=mine', 'review/'])
     await expect(page.locator('main strong')).toHaveText('lease');
     expect(await page.evaluate('window.wasBlank')).toBeUndefined();
   });
+}

@@ -70,7 +70,7 @@ async function follow(link: Locator, viewReader: JSHandle<() => object>): Promis
   return left.jsonValue();
 }
 
-for (const { path, to, words, buttons = [], lateParts = [], isBackOnly, isWritten } of lists)
+for (const { path, to, words, buttons = [], lateParts = [], isBackOnly, isWritten } of lists) {
   test(`${path}${words ? ` with “${words}”` : ''} comes back as it was left`, async ({ page, sharedTab: site }) => {
     if (isWritten) await restoreBackup(page, site.url, sample('backup-ac334263.jsonl'));
     await open(page, path);
@@ -90,3 +90,4 @@ for (const { path, to, words, buttons = [], lateParts = [], isBackOnly, isWritte
       await expect.poll(() => viewReader.evaluate((read) => read()), way).toEqual(left);
     }
   });
+}

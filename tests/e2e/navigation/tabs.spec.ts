@@ -60,12 +60,14 @@ test('what the course has besides its lessons is one tap away from a tab', async
   for (const text of texts) await expect(shown(page, text)).toBeVisible();
   await open(page, 'practise/');
   await page.getByRole('link', { name: /^Key concepts/ }).tap();
-  for (const { name } of conceptPages().concepts.filter(({ isKey }) => isKey))
+  for (const { name } of conceptPages().concepts.filter(({ isKey }) => isKey)) {
     await expect(page.getByRole('list', { name: 'Key concepts' }).getByText(name, { exact: true })).toBeVisible();
+  }
   await open(page, 'practise/');
   await page.getByRole('link', { name: /^Questions to ask/ }).tap();
-  for (const { text } of conceptPages().questions.filter(({ id }) => isPinned(id)))
+  for (const { text } of conceptPages().questions.filter(({ id }) => isPinned(id))) {
     await expect(page.locator('#table summary', { hasText: text })).toBeVisible();
+  }
 });
 
 test('an address unfolds what it points at, and a citation shows its folded source', async ({ page }) => {
@@ -89,7 +91,7 @@ test('an address unfolds what it points at, and a citation shows its folded sour
   await expect(page.getByRole('dialog', { name: /^Source \d/ })).toBeInViewport();
 });
 
-for (const who of ['new cards', 'due cards'])
+for (const who of ['new cards', 'due cards']) {
   test(`Today, Practise, Progress and Flashcards give one count for a day with ${who}`, async ({ page, site }) => {
     const countOn = async (path: string, words: RegExp): Promise<number> => {
       await open(page, path);
@@ -108,6 +110,7 @@ for (const who of ['new cards', 'due cards'])
       cards: await countOn('cards/?show=due', /Cram\s+(\d+) cards/),
     }).toEqual({ practise: today, you: today, cards: today });
   });
+}
 
 test('on the narrowest phone nothing in a module’s card is cut off, even with the largest text, and a concept opens', async ({
   page,
@@ -157,8 +160,9 @@ test('with the largest text, Practise shows its five ways as rows on one screen'
 test('covers are described in words, and drawings take the colours of a contrast theme', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, 'learn/');
-  for (const id of ['5.1', '5.2', '5.3'])
+  for (const id of ['5.1', '5.2', '5.3']) {
     await expect(page.getByRole('img', { name: moduleContent(id).module.cover?.meaning ?? 'no cover' })).toBeVisible();
+  }
   for (const path of ['learn/', 'practise/', 'you/']) {
     await open(page, path);
     const foreign = await page.evaluate(() => {

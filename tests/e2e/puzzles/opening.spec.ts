@@ -18,7 +18,7 @@ test('most puzzles open on a live board, and all with their situation, a guess a
   page,
 }) => {
   const live = { core: 0, all: 0 };
-  for (const { id, isExtra } of ['5.1', '5.2', '5.3'].flatMap(puzzlesOf))
+  for (const { id, isExtra } of ['5.1', '5.2', '5.3'].flatMap(puzzlesOf)) {
     await test.step(id, async () => {
       await open(page, `puzzles/${id}/`);
       const isLive = await isBoardLive(page);
@@ -26,11 +26,13 @@ test('most puzzles open on a live board, and all with their situation, a guess a
       if (isLive && !isExtra) live.core++;
       await expect(situation(page)).toBeInViewport({ ratio: 1 });
       const controls = isLive ? await page.locator('[data-board] [data-makes]').all() : [button(page, 'Start')];
-      for (const part of [page.locator('[data-goal]'), button(page, /^Guess first/), ...controls])
+      for (const part of [page.locator('[data-goal]'), button(page, /^Guess first/), ...controls]) {
         expect((await reachOf(part)).isInView).toBe(true);
+      }
       await startRound(page);
       await expect(page.locator('[data-caption]')).toContainText('Some goals are impossible.');
     });
+  }
   expect(live.core).toBeGreaterThanOrEqual(7);
   expect(live.all).toBeGreaterThanOrEqual(21);
 });

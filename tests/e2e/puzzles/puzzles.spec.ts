@@ -107,8 +107,9 @@ test('once the replicas are placed, the targets and the choices of W and R are i
   await node(page, 'Virginia').click();
   for (const site of ['California', 'Ireland']) await node(page, site).click();
   const goal = page.getByRole('region', { name: 'Goal' });
-  for (const target of ['reads ≤ 100 ms (now 74+)', 'writes ≤ 150 ms (now 74+)'])
+  for (const target of ['reads ≤ 100 ms (now 74+)', 'writes ≤ 150 ms (now 74+)']) {
     await expect(goal.getByText(target).first()).toBeInViewport({ ratio: 1 });
+  }
   const choices = page.locator('[data-makes]');
   await expect(choices).toHaveText(['W = 1', 'W = 2', 'W = 3']);
   await expect(page.locator('[data-caption]')).toContainText('should a write wait for?');
@@ -123,8 +124,9 @@ test('all logs and the selected server’s moves stay in view, and a forbidden m
   for (const label of ['S3: win term 2 with S2’s', 'S3: append', 'S1: win term 3 with S2’s', 'S1: copy entry to S2']) {
     await node(page, label.slice(0, 2)).click();
     await action(page, label).click();
-    for (const part of await page.locator('[data-logs], [data-opens], [data-makes]').all())
+    for (const part of await page.locator('[data-logs], [data-opens], [data-makes]').all()) {
       expect((await reachOf(part)).isInView).toBe(true);
+    }
   }
   await action(page, /S1: .*commit/).click();
   await expect(page.locator('[data-caption]')).toContainText('an entry from its own term');
@@ -163,7 +165,7 @@ for (const [width, height] of [
   [640, 360],
   [568, 320],
   [320, 568],
-] as const)
+] as const) {
   test(`at ${width} × ${height}, the footer’s labels fit, and a dead end moves no button sideways`, async ({
     page,
   }) => {
@@ -184,11 +186,13 @@ for (const [width, height] of [
     await button(page, 'Try another way').waitFor();
     expect(await measure()).toEqual(before);
   });
+}
 
 test('the winning board of figure 8 shows each log once, so that none looks empty', async ({ page }) => {
   await openRound(page, 'puzzles/committed-and-gone/', 2);
-  for (const name of [/^S1 copies .*S2/, /^S1 declares/, /^S3 wins .*S2/, /^S3 appends/, /^S3 copies .*S2/])
+  for (const name of [/^S1 copies .*S2/, /^S1 declares/, /^S3 wins .*S2/, /^S3 appends/, /^S3 copies .*S2/]) {
     await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name }).first().press('Enter');
+  }
   await expect(page.getByText(/^last committed entry \(term 1\) is only on S1/)).toBeVisible();
   await expect(page.locator('[data-marked=broken]').first()).toBeVisible();
   await expect(page.locator('[data-logs] > li')).toHaveCount(3);

@@ -42,7 +42,7 @@ for (const { puzzle, dear, cheap } of [
   { puzzle: 'reading-the-past', dear: [/R = 3/, /W = 3/, /replicas first/], cheap: [/W = 3/, /replicas first/] },
   { puzzle: 'the-stand-in', dear: [/^Reads wait/], cheap: [/^Writes wait/, /^E stands in/] },
   { puzzle: 'acknowledged-and-lost', dear: [/all three/], cheap: [/two of three/, /its own rack/] },
-])
+]) {
   test(`the obvious repair of ${puzzle} holds, and leads on to a cheaper one`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, `puzzles/${puzzle}/`);
@@ -60,6 +60,7 @@ for (const { puzzle, dear, cheap } of [
     await button(page, 'Test my fix').tap();
     await expect(page.getByText(/^It costs 3, and nothing cheaper works/)).toBeInViewport();
   });
+}
 
 test('the attack on a second writer shows the versions that the rounds hide', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -73,8 +74,9 @@ test('the last round of gossip can be played to its end, and then one may say th
   page,
 }) => {
   await openRound(page, 'puzzles/all-eight/', 1);
-  for (const move of ['A tells B', 'A tells C', 'B tells D'])
+  for (const move of ['A tells B', 'A tells C', 'B tells D']) {
     await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name: move }).press('Enter');
+  }
   await claimRightly(page, roundOf('all-eight', 'two-rounds'));
   await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
 });

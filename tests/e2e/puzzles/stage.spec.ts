@@ -38,7 +38,7 @@ test('the table of facts stays in its place from move to move, and its words gro
 for (const viewport of [
   { width: 320, height: 568 },
   { width: 568, height: 320 },
-])
+]) {
   test(`at ${viewport.width} px with the largest text, a puzzle opens on its goal and scrolls only as a whole`, async ({
     page,
   }) => {
@@ -47,18 +47,20 @@ for (const viewport of [
     await useLargestText(page);
     await page.locator('[data-board]').waitFor();
     expect((await reachOf(page.locator('[data-goal] > p'))).isInView).toBe(true);
-    for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'Situation' })])
+    for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'Situation' })]) {
       expect(await part.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);
+    }
     await startRound(page);
     await action(page, /writes/i).click();
     await expect.poll(() => flawsOfBoard(page)).toEqual([]);
   });
+}
 
 for (const [width, height] of [
   [360, 740],
   [320, 568],
   [568, 320],
-] as const)
+] as const) {
   test(`at ${width} px with the largest text, the servers below the goal are in view, and upright the buttons too`, async ({
     page,
   }) => {
@@ -70,9 +72,11 @@ for (const [width, height] of [
     for (const part of [
       ...['A', 'B', 'C'].map((name) => page.locator('[data-timeline] > :first-child').getByText(name)),
       ...buttons,
-    ])
+    ]) {
       await expect.poll(async () => (await reachOf(part)).isInView).toBe(true);
+    }
   });
+}
 
 test('with the largest text, four facts about one machine leave room for the timeline', async ({ page }) => {
   await openPuzzle(page, 'puzzles/one-pod-twice/');

@@ -30,8 +30,9 @@ async function rest(page: Page): Promise<void> {
   await open(page, 'you/settings/');
   await button(page, 'Ask the browser to keep it').waitFor();
   await expect.poll(() => page.evaluate(() => 'hasChoresRun' in globalThis)).toBe(true);
-  for (let turn = 0; turn < 10; turn++)
+  for (let turn = 0; turn < 10; turn++) {
     await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
+  }
 }
 
 test('an import asks for protection, and an empty log does not', async ({ page }) => {

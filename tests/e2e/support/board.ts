@@ -71,15 +71,18 @@ export const flawsOfBoard = (page: Page): Promise<readonly string[]> =>
     const labels = boxesOf(
       '[data-tag], [data-makes] > span, [data-chip] > span, [data-fold] > span, [data-inbox], [data-opens], [data-notes] > *',
     );
-    for (const { name, box } of targets)
+    for (const { name, box } of targets) {
       if (Math.min(box.width, box.height) < 43.5) flaws.push(`“${name}” is smaller than 44 px`);
-    for (const things of [targets, labels])
-      for (const [index, { name, layer, box }] of things.entries())
+    }
+    for (const things of [targets, labels]) {
+      for (const [index, { name, layer, box }] of things.entries()) {
         for (const other of things.slice(0, index).filter((each) => each.layer === layer)) {
           const across = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
           const down = Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top);
           if (across > 0.5 && down > 0.5) flaws.push(`“${name}” overlaps “${other.name}”`);
         }
+      }
+    }
     return flaws;
   });
 

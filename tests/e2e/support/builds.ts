@@ -86,8 +86,9 @@ function successorOf(name: string, replaced: Build): Build {
   return madeOnDemand(name, next, (outDir) => {
     exportSite({ root: nextPackage.outDir, folder: outDir, base: next.base });
     // A browser recognizes a new version only if the service worker has changed.
-    if (fileOf(replaced, 'sw.js') === fileOf({ ...next, outDir }, 'sw.js'))
+    if (fileOf(replaced, 'sw.js') === fileOf({ ...next, outDir }, 'sw.js')) {
       throw new Error('The next version differs from this one in nothing.');
+    }
   });
 }
 
@@ -99,8 +100,9 @@ function madeOnDemand(name: string, version: Omit<Build, 'outDir'>, write: (fold
   const outDir = join(others, `${id}-${name}`);
   const make = (): void => {
     mkdirSync(others, { recursive: true });
-    for (const old of readdirSync(others).filter((folder) => !folder.startsWith(id)))
+    for (const old of readdirSync(others).filter((folder) => !folder.startsWith(id))) {
       rmSync(join(others, old), { recursive: true, force: true });
+    }
     // A run may be interrupted, or a second one may build too, so the folder gets its name only when it is complete.
     const draft = `${outDir}-${process.pid}`;
     write(draft);
@@ -129,7 +131,8 @@ export function startScript(build: Build): string {
 /** A site in the middle of a deployment: it has the files of the next version, but some pages of this one. */
 export function halfReplaced(outDir: string): Build {
   cpSync(nextVersion.outDir, outDir, { recursive: true });
-  for (const page of ['index.html', 'learn/index.html', 'you/index.html'])
+  for (const page of ['index.html', 'learn/index.html', 'you/index.html']) {
     cpSync(join(thisVersion.outDir, page), join(outDir, page));
+  }
   return { ...nextVersion, outDir };
 }

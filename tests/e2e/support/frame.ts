@@ -19,7 +19,8 @@ export const flawsOfFrame = (page: Page): Promise<string[]> =>
     const { left, right, top, bottom } = primary?.getBoundingClientRect() ?? new DOMRect();
     // The third quarter of the column is where the review has Good.
     const spot = document.elementFromPoint(innerWidth / 2 + 100, (top + bottom) / 2);
-    if (primary && (!primary.contains(spot) || bottom > innerHeight || right > innerWidth || left < 0))
+    if (primary && (!primary.contains(spot) || bottom > innerHeight || right > innerWidth || left < 0)) {
       flaws.push('the primary button is out of place');
+    }
     return flaws;
   });

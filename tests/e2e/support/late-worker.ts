@@ -10,8 +10,9 @@ export async function holdServiceWorker(context: BrowserContext): Promise<void> 
     if (!('serviceWorker' in navigator)) return;
     const { register } = ServiceWorkerContainer.prototype;
     ServiceWorkerContainer.prototype.register = async function (...given) {
-      if (!Reflect.has(window, 'isWorkerWanted'))
+      if (!Reflect.has(window, 'isWorkerWanted')) {
         await new Promise((resolve) => addEventListener('workerwanted', resolve));
+      }
       return register.apply(this, given);
     };
   });
@@ -25,8 +26,9 @@ export async function allowServiceWorker(context: BrowserContext): Promise<void>
 /** Lets this page and all later pages of its context register the worker. */
 export async function releaseServiceWorker(page: Page): Promise<void> {
   // Playwright blocks service workers by replacing this method, and the test would then wait in vain.
-  if (await page.evaluate(() => String(navigator.serviceWorker.register).includes('blocked by Playwright')))
+  if (await page.evaluate(() => String(navigator.serviceWorker.register).includes('blocked by Playwright'))) {
     throw new Error("This test waits for the service worker, but it runs with serviceWorkers: 'block'.");
+  }
   await allowServiceWorker(page.context());
   await page.evaluate(wantWorker);
 }

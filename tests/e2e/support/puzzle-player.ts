@@ -46,9 +46,9 @@ export async function openRound(page: Page, url: string, index: number): Promise
 export async function openByLink(page: Page, puzzle: string, { id }: ProvenRound, { system }: Game): Promise<void> {
   const start = shareRun(system, { puzzle, round: id }, replayAll(system, []).replay);
   // A page that is open follows the link too, which saves loading it for each round.
-  if (page.url().endsWith(`/puzzles/${puzzle}/`))
+  if (page.url().endsWith(`/puzzles/${puzzle}/`)) {
     await page.evaluate((hash) => location.assign(`#${hash}`), sharedText(start));
-  else await openApp(page, `puzzles/${puzzle}/#${sharedText(start)}`);
+  } else await openApp(page, `puzzles/${puzzle}/#${sharedText(start)}`);
   await startRound(page);
 }
 

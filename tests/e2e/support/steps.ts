@@ -90,7 +90,7 @@ export function flawsOfOpenStep(): string[] {
   for (const [all, slackPx] of [
     [boxesOf('[data-scene] text'), 4],
     [boxesOf('[data-scene] button'), 2],
-  ] as const)
+  ] as const) {
     for (const [index, { name, box }] of all.entries()) {
       if (frame && slackPx === 4) {
         const room = [box.left - frame.left, frame.right - box.right, box.top - frame.top, frame.bottom - box.bottom];
@@ -102,14 +102,16 @@ export function flawsOfOpenStep(): string[] {
         if (across > 1 && down > slackPx) flaws.push(`“${name}” overlaps “${other.name}”`);
       }
     }
+  }
   for (const cell of document.querySelectorAll('[data-scene] :is(th, td) > span:not([data-look], .hidden-text)')) {
     const words = document.createRange();
     if (cell.firstChild) words.selectNode(cell.firstChild);
-    if (words.getBoundingClientRect().width > cell.parentElement!.clientWidth)
+    if (words.getBoundingClientRect().width > cell.parentElement!.clientWidth) {
       flaws.push(`“${cell.textContent}” is wider than its cell`);
+    }
   }
-  for (const holder of document.querySelectorAll('[data-scene] :is(th, td, tr span):not(.hidden-text)'))
-    for (const text of holder.childNodes)
+  for (const holder of document.querySelectorAll('[data-scene] :is(th, td, tr span):not(.hidden-text)')) {
+    for (const text of holder.childNodes) {
       for (const { 0: word, index } of (text.nodeValue ?? '').matchAll(/[\p{L}\p{N}]+/gu)) {
         const letters = document.createRange();
         letters.setStart(text, index);
@@ -117,10 +119,15 @@ export function flawsOfOpenStep(): string[] {
         const lines = [...letters.getClientRects()].filter(({ width }) => width > 0);
         if (lines.length > 1) flaws.push(`“${word}” is broken`);
       }
-  for (const words of document.querySelectorAll<HTMLElement>('[data-step] [role=radiogroup] label > span'))
-    if (words.offsetWidth > words.parentElement!.offsetWidth)
+    }
+  }
+  for (const words of document.querySelectorAll<HTMLElement>('[data-step] [role=radiogroup] label > span')) {
+    if (words.offsetWidth > words.parentElement!.offsetWidth) {
       flaws.push(`“${words.textContent}” is wider than its button`);
-  for (const { name, box } of boxesOf('[data-scene] button'))
+    }
+  }
+  for (const { name, box } of boxesOf('[data-scene] button')) {
     if (Math.min(box.width, box.height) < 43.5 && innerWidth >= 360) flaws.push(`“${name}” is too small for a finger`);
+  }
   return flaws;
 }

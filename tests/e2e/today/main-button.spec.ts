@@ -150,9 +150,9 @@ test(
       await page.clock.setFixedTime(morningAfter(day));
       await open(page, '');
       await page.locator('[data-visitor=returning]').waitFor();
-      if (await page.getByRole('heading', { name: 'Nothing is due' }).isVisible())
+      if (await page.getByRole('heading', { name: 'Nothing is due' }).isVisible()) {
         await expect(mainButton(page)).toHaveCount(0);
-      else await studyForADay(page, met);
+      } else await studyForADay(page, met);
     }
     expect(met.pages).toContain('/review/');
     expect(met.pages.filter((path) => path !== '/review/')).toEqual(pages);

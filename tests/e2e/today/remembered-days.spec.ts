@@ -61,13 +61,14 @@ async function expectNothingBeforeStart(page: Page): Promise<void> {
 for (const [device, viewport] of Object.entries({
   phone: { width: 360, height: 740 },
   laptop: { width: 1280, height: 800 },
-}))
+})) {
   test(`on a ${device}, nothing moves or changes when the app takes over after a restore`, async ({ page, site }) => {
     await restoreStudiedWeeks(page, site.url);
     await daysRemembered(page);
     await page.setViewportSize(viewport);
     expect(await expectSameAfterStart(page)).toMatch(/^Review \d+ cards/);
   });
+}
 
 test.describe('after three weeks of study', () => {
   test.beforeEach(async ({ page, site }) => {
@@ -172,20 +173,21 @@ test.describe('after three weeks of study', () => {
       'a long absence': () => daysLater(page, 8),
       'an answer in the journal': () => page.evaluate(() => localStorage.setItem('quorum.journal.abc', '{}')),
     };
-    for (const [cause, bringAbout] of Object.entries(causes))
+    for (const [cause, bringAbout] of Object.entries(causes)) {
       await test.step(cause, async () => {
         await bringAbout();
         const before = await keptDays(page);
         await expectNothingBeforeStart(page);
         if (!cause.includes('journal')) await expect.poll(() => keptDays(page)).not.toBe(before);
       });
+    }
   });
 
   for (const [moment, files] of Object.entries({
     'before the app has come': /\/assets\//,
     'while the app opens Today': /\/content\/track-/,
     'while the app reads the log': /\/content\/cards-/,
-  }))
+  })) {
     test(`a tap ${moment} leads straight to the first card, and Back to Today`, async ({ page }) => {
       const startApp = await openWithout(page, files);
       const openedAt = await page.evaluate(() => performance.getEntriesByType('navigation')[0]?.name);
@@ -199,6 +201,7 @@ test.describe('after three weeks of study', () => {
       await page.goBack();
       await logRead(page);
     });
+  }
 
   test('the focus stays on the button when the app takes over', async ({ page }) => {
     const startApp = await openWithout(page);
@@ -208,7 +211,7 @@ test.describe('after three weeks of study', () => {
     await expect(reviewButton(page)).toBeFocused();
   });
 
-  for (const pointer of ['mouse', 'finger'])
+  for (const pointer of ['mouse', 'finger']) {
     test(`a press of the ${pointer} that lasts while the app takes over opens the review`, async ({
       page,
       context,
@@ -228,6 +231,7 @@ test.describe('after three weeks of study', () => {
       else await devTools.send('Input.dispatchTouchEvent', { ...touch, type: 'touchEnd', touchPoints: [] });
       await expect(openCard(page)).toBeVisible();
     });
+  }
 
   test('a learner whose device does not know them as returning is known again after one start', async ({ page }) => {
     await page.evaluate(() => localStorage.setItem('quorum.first', '{}'));

@@ -86,7 +86,7 @@ test('an iPhone gets the steps at once, and once more with a backup when there i
 for (const viewport of [
   { width: 360, height: 740 },
   { width: 390, height: 664 },
-])
+]) {
   test(`an iPhone of ${viewport.height} px shows the whole warning before and after the first question`, async ({
     page,
   }) => {
@@ -101,6 +101,8 @@ for (const viewport of [
     await expect.poll(() => line(page).evaluate(isUncovered)).toBe(true);
     await page.locator('main section button').first().tap();
     await button(page, 'Show answer').tap();
-    for (const part of [page.getByRole('link', { name: 'Start the first lesson' }), line(page)])
+    for (const part of [page.getByRole('link', { name: 'Start the first lesson' }), line(page)]) {
       await expect.poll(() => part.evaluate(isUncovered)).toBe(true);
+    }
   });
+}

@@ -92,8 +92,9 @@ test('the app works offline from a host that redirects every .html URL, as Cloud
   const redirected: string[] = [];
   const host = createServer(({ url = '/' }, response) => {
     const short = url.replace(/(?:index)?\.html(?=\?|$)/, '');
-    if (short === url)
+    if (short === url) {
       return void get(new URL(url, site.url), (sent) => sent.pipe(response.writeHead(sent.statusCode!, sent.headers)));
+    }
     redirected.push(url);
     response.writeHead(308, { location: short }).end();
   });

@@ -15,8 +15,9 @@ const test = base.extend<{ host: { readonly url: string; readonly publish: () =>
     cpSync(thisVersion.outDir, root, { recursive: true });
     const { url, close } = await serve({ root, noStore: true });
     const publish = (): void => {
-      for (const name of readdirSync(join(root, 'assets')))
+      for (const name of readdirSync(join(root, 'assets'))) {
         if (name.startsWith('package-worker-')) rmSync(join(root, 'assets', name));
+      }
       writeFileSync(join(root, 'version.json'), JSON.stringify({ id: 'newer' }));
       appendFileSync(join(root, 'sw.js'), '\n// A browser takes any change for a new version.');
     };

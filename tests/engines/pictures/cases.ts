@@ -54,7 +54,7 @@ function kindsOfStep({ ask }: Step, states: readonly StepPicture[], parts: reado
 
 export async function claimsIn(module: string): Promise<readonly ClaimCase[]> {
   const cases: ClaimCase[] = [];
-  for (const { id, rounds, hides } of puzzlesOf(module))
+  for (const { id, rounds, hides } of puzzlesOf(module)) {
     for (const round of rounds.filter((each) => each.claim && standInOf(rounds, each) === each)) {
       const game = await loadGame(round.system);
       if (!game.ok) throw new Error(`The round ${round.id} of ${id} cannot be set up.`);
@@ -69,5 +69,6 @@ export async function claimsIn(module: string): Promise<readonly ClaimCase[]> {
           : ['rules alone'],
       });
     }
+  }
   return cases;
 }

@@ -31,8 +31,9 @@ export function misplacedTargets(parts: readonly NamedPart[]): readonly string[]
     const button = [...scene.querySelectorAll('button')].find((each) => each.getAttribute('aria-label') === part.name);
     if (!button) return `“${part.name}” has no target`;
     const [wanted, found] = [edgesOfPart(part), edgesOf(button)];
-    if (wanted.some((edge, side) => Math.abs(edge - found[side]!) > SLACK_PX))
+    if (wanted.some((edge, side) => Math.abs(edge - found[side]!) > SLACK_PX)) {
       return `“${part.name}” is at ${found.map(Math.round).join()}, but its part at ${wanted.map(Math.round).join()}`;
+    }
     const tapped = document.elementFromPoint((wanted[0]! + wanted[2]!) / 2, (wanted[1]! + wanted[3]!) / 2);
     return tapped === button ? [] : `a tap on “${part.name}” misses its target`;
   });

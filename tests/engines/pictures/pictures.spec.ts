@@ -86,10 +86,12 @@ test(
   async ({ site, newDevice }) => {
     const { screen } = await newDevice();
     const claims = (await Promise.all(modules.map(claimsIn))).flat();
-    for (const step of oneOfEachKind(modules.flatMap(stepsIn), ({ kinds }) => kinds))
+    for (const step of oneOfEachKind(modules.flatMap(stepsIn), ({ kinds }) => kinds)) {
       await checkStep(screen, site.url, step, noPhotograph);
-    for (const claim of oneOfEachKind(claims, ({ kinds }) => kinds))
+    }
+    for (const claim of oneOfEachKind(claims, ({ kinds }) => kinds)) {
       await checkClaim(screen, site.url, claim, noPhotograph);
+    }
   },
 );
 

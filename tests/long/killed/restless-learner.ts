@@ -44,8 +44,9 @@ function hurryInPage({ keys, everyMs }: { readonly keys: readonly string[]; read
     field.dispatchEvent(new Event(event, { bubbles: true }));
   };
   const answer = () => {
-    for (const radio of all<HTMLInputElement>('input[type=radio]'))
+    for (const radio of all<HTMLInputElement>('input[type=radio]')) {
       if (all(`input[name="${radio.name}"]:checked`).length === 0) radio.click();
+    }
     for (const select of all<HTMLSelectElement>('select')) fill(select, select.options[1]?.value ?? '', 'change');
     for (const field of all<HTMLInputElement>('input[inputmode]')) fill(field, '12', 'input');
     all<HTMLElement>('[data-move^="down "]')[0]?.click();

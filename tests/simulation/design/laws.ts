@@ -25,12 +25,14 @@ export function checkLaws(model: DesignModel, settings: SettingValues, turn: num
     }
   }
   checkImplications(answers, name);
-  for (const { question, servers, pairs } of answers.filter((one) => one.question.severity === 'loss'))
-    if (servers?.faults.length === 2)
+  for (const { question, servers, pairs } of answers.filter((one) => one.question.severity === 'loss')) {
+    if (servers?.faults.length === 2) {
       expect(
         pairs.map((pair) => pair.toSorted()),
         `${name} ${question.id}`,
       ).toContainEqual(servers.faults.toSorted());
+    }
+  }
   for (const { question } of answers) {
     const fitting = proseOf(model).assumes?.[question.id]?.find(({ when = {} }) => holds(when, settings));
     expect(fitting, `${name} says what could lower the count of ${question.id}`).toBeDefined();
@@ -61,10 +63,11 @@ function checkImplications(answers: readonly DesignAnswer[], name: string): void
 function checkAlternatives(model: DesignModel, setUp: SetUp, answers: readonly DesignAnswer[], name: string): void {
   for (const { changes, settings, gains } of alternativesFor(model, setUp, answers, proseOf(model).advice ?? [])) {
     for (const { id, operating } of model.settings) {
-      if (operating && id in settings)
+      if (operating && id in settings) {
         expect(settings[id], `${name}: ${changes.join()} leaves ${id} alone`).toBe(
           setUp.settings[id] ?? operating.unarranged,
         );
+      }
     }
     const changed = answersFor(model, { ...setUp, settings }).answers;
     for (const after of changed.filter(({ question }) => question.severity === 'loss')) {

@@ -40,8 +40,9 @@ test('every choice of N, R and W that is called unsafe has a run that breaks it'
 });
 
 test('unlucky runs break no choice of N, R and W that is called sound', () => {
-  for (const { size, options } of judged('sound').filter((each) => each.size! <= 4))
+  for (const { size, options } of judged('sound').filter((each) => each.size! <= 4)) {
     for (const seed of upTo(15)) expect(harmfulRun(register.example(undefined, size, options), seed)).toBeNull();
+  }
 });
 
 test('the run that breaks a register says which answer contradicts which', async () => {

@@ -8,9 +8,11 @@ import { brokenStory, expectGolden, SEEDS } from '../../support/protocol-runs.ts
 function customersServed(broken?: string): readonly number[] {
   const { config, timed } = busyServerEntry.example(broken, 4);
   const served = Array.from({ length: SEEDS }, (_, seed) => {
-    for (const { at, world } of schedule(config, seed, timed))
-      if (at > 40)
+    for (const { at, world } of schedule(config, seed, timed)) {
+      if (at > 40) {
         return world.history.filter((event) => event.kind === 'returned' && event.response === 'served').length;
+      }
+    }
     return 0;
   });
   return [...new Set(served)];

@@ -57,8 +57,9 @@ function replay({ messages = [], logsBefore = [] }: RecordedRun) {
     const context = { self: to, size: 3, clock: 0 };
     const step = protocol.step(durable, volatile, { kind: 'message', from, message }, context);
     servers[to] = step;
-    for (const effect of step.effects)
+    for (const effect of step.effects) {
       if (effect.kind === 'send') ours.push({ from: to, to: effect.to, message: effect.message });
+    }
   }
   return { ours: byLink(ours), etcds: byLink(etcds) };
 }

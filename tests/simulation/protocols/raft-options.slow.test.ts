@@ -73,10 +73,11 @@ test.each([
 });
 
 test('a leader that is cut off steps down within two timeouts, but only with CheckQuorum', () => {
-  for (const checkQuorum of [false, true])
+  for (const checkQuorum of [false, true]) {
     for (const seed of seeds) {
       const { leader, middle, far, links, stillLeads } = cluster({ checkQuorum }, seed);
       links('cut', leader, middle, far);
       expect(stillLeads(1500 + 2 * 150)).toBe(!checkQuorum);
     }
+  }
 });

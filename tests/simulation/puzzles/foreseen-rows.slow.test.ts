@@ -22,8 +22,9 @@ test.each(onStage)('%s / %s: no move adds a row to the table of facts', (id, _ro
     let state = lastState(replayAll(game.system, startOf(game, round)).replay);
     for (let made = 0; made < MOVES_A_GAME && game.isWithin(state); made++) {
       const { nodes } = game.board(state);
-      for (const self of table.servers)
+      for (const self of table.servers) {
         for (const tag of tagsOf(nodes[self]!, undefined, hides, [])) seen.add(headingOf(tag));
+      }
       const moves = game.system.moves(state);
       if (moves.length === 0) break;
       state = game.system.apply(state, moves[Math.floor(random() * moves.length)]);

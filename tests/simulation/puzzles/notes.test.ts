@@ -66,7 +66,7 @@ test('an acceptance that a later one has replaced stays on the board, because it
 });
 
 test('no board has more than two notes, and each fits on a line', async () => {
-  for (const id of rounds.keys())
+  for (const id of rounds.keys()) {
     for (const { notes = [] } of await boardsOf(id)) {
       expect(notes.length, id).toBeLessThanOrEqual(2);
       expect(
@@ -74,6 +74,7 @@ test('no board has more than two notes, and each fits on a line', async () => {
         id,
       ).toEqual([]);
     }
+  }
 });
 
 test('every repair of Paxos that breaks ends with both chosen values, even if no node holds the first any more', async () => {

@@ -45,8 +45,9 @@ function distances({ system }: Game, isGoal: (state: unknown) => boolean): Reado
   }
   const away = new Map(reached.map((key) => [key, 0]));
   // A map can grow while it is read, and its entries come in the order of their distance.
-  for (const [key, distance] of away)
+  for (const [key, distance] of away) {
     for (const earlier of before.get(key) ?? []) if (!away.has(earlier)) away.set(earlier, distance + 1);
+  }
   return away;
 }
 
@@ -66,11 +67,12 @@ test.each(small)(
   '%s / %s: along the stored solution, the answer counts the moves that are left',
   (_, _id, { goal, truth }, game) => {
     const path = truth?.kind === 'possible' ? truth.path : [];
-    for (let made = 0; made <= path.length; made++)
+    for (let made = 0; made <= path.length; made++) {
       expect(pathToGoal(game, goal, path.slice(0, made))).toMatchObject({
         kind: 'open',
         path: { length: path.length - made },
       });
+    }
   },
 );
 

@@ -50,8 +50,9 @@ test('only the six latest paths are kept', () => {
   let play = played(0, 0, 0, 0);
   for (let turn = 0; turn < 20; turn++) {
     play = restarted(play);
-    for (const digit of [turn % 3, Math.floor(turn / 3) % 3, Math.floor(turn / 9), 1])
+    for (const digit of [turn % 3, Math.floor(turn / 3) % 3, Math.floor(turn / 9), 1]) {
       play = makeMove(system, play, digit);
+    }
   }
   expect(pathsBack(play)).toHaveLength(6);
 });

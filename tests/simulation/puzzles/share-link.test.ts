@@ -50,8 +50,9 @@ describe('an outdated link is recognized', () => {
 });
 
 test('a text that is not a link is not accepted as one', () => {
-  for (const text of ['', 'a.b', 'a.b.1-2.12345', 'a.b.1--2.12345678', 'a.b.-1.12345678', 'A.b.1.12345678'])
+  for (const text of ['', 'a.b', 'a.b.1-2.12345', 'a.b.1--2.12345678', 'a.b.-1.12345678', 'A.b.1.12345678']) {
     expect(readShared(text), text).toBeUndefined();
+  }
   expect(readShared(`a.b.${Array.from({ length: 501 }, () => 0).join('-')}.12345678`)).toBeUndefined();
   expect(readShared('a.b..12345678')).toEqual({ puzzle: 'a', round: 'b', moves: [], end: '12345678' });
 });

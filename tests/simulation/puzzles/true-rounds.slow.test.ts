@@ -50,19 +50,23 @@ describe.each(sampleUntilRelease(rounds, 16))('%s / %s', (_, _id, round) => {
     for (const state of positionsOf(game, round)) {
       const { nodes, messages } = game.board(state);
       const isTicked = round.parts.every(({ when }) => testOf(when, game)(state));
-      if (round.parts.length > 0 && isTicked !== isGoal(state))
+      if (round.parts.length > 0 && isTicked !== isGoal(state)) {
         errors.add(`all parts ticked: ${isTicked}, unlike the goal`);
+      }
       const marked = nodes.filter(({ summary }) => summary.isInCharge).length;
-      for (const name of inCharge.filter((each) => JSON.stringify(round.parts).includes(`"${each}"`)))
+      for (const name of inCharge.filter((each) => JSON.stringify(round.parts).includes(`"${each}"`))) {
         if (game.observations[name]?.(state) !== marked) errors.add(`${name} differs from the machines`);
+      }
       const clocks = new Set(nodes.flatMap(({ clock }) => clock ?? []));
       const apart = game.observations['clocksApart']?.(state);
-      if (apart !== undefined && (apart === 0) !== (clocks.size === 1))
+      if (apart !== undefined && (apart === 0) !== (clocks.size === 1)) {
         errors.add('the clocks differ from the machines');
+      }
       if (isGoal(state)) continue;
       const forbidden = game.forbidden?.(state) ?? [];
-      for (const { handle, rule } of forbidden)
+      for (const { handle, rule } of forbidden) {
         if (rule === BEYOND_LIMITS) errors.add(`no rule for ${JSON.stringify(handle)}`);
+      }
       const handles = [
         ...boardMoves(game, state, isGoal).flatMap((move) => move.handles),
         ...forbidden.map(({ handle }) => handle),
@@ -70,8 +74,9 @@ describe.each(sampleUntilRelease(rounds, 16))('%s / %s', (_, _id, round) => {
       for (const { key, noun, to, from } of messages) {
         const isHeld =
           nodes[to]?.status !== 'up' || [from, to].every((node) => (nodes[node]?.troubles.length ?? 0) > 0);
-        if (!isHeld && !handles.some((handle) => handle.on === 'message' && handle.key === key))
+        if (!isHeld && !handles.some((handle) => handle.on === 'message' && handle.key === key)) {
           errors.add(`nothing says why the ${noun} cannot arrive`);
+        }
       }
     }
     expect([...errors]).toEqual([]);

@@ -48,8 +48,9 @@ describe('the possible moves', () => {
       return { deliver: arrives, duplicate: arrives && budget.duplicates > 0, drop: budget.drops > 0 }[move.kind];
     }
     const { status, timers = [] } = world.nodes[move.node] ?? {};
-    if (move.kind === 'fire')
+    if (move.kind === 'fire') {
       return status === 'up' && budget.fires > 0 && timers.some(({ timer }) => timer === move.timer);
+    }
     const count = (kind: string) =>
       world.history.filter((event) => event.node === move.node && event.kind === kind).length;
     const hasRequest =

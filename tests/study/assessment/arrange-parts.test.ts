@@ -62,6 +62,7 @@ test('matching offers the right-hand sides and the spare one, a cloze offers the
 test('the spots of a picture are listed by time, in whatever order the author wrote them', () => {
   const reversed = { ...samples['hot-spot'], spots: samples['hot-spot'].spots.toReversed() };
   expect(idsOf(arrangeParts(reversed, 1).parts)).toEqual(['early', 'right', 'late']);
-  for (let seed = 0; seed < 20; seed++)
+  for (let seed = 0; seed < 20; seed++) {
     expect(idsOf(arrangeParts(samples['hot-spot'], seed).parts)).toEqual(['early', 'right', 'late']);
+  }
 });

@@ -21,11 +21,12 @@ test.each([
   fenced('markdown', 'Q: Lease?\nA: A lock\n\nQ: Quorum?\nA: Most'),
 ])('the text around %j is left out and listed', async (block) => {
   const text = `Sure, here are your cards:\n\n${block}\n\nGood luck, and do you want more?`;
-  for (const name of ['', 'reply.txt', 'reply.md', 'reply.json'])
+  for (const name of ['', 'reply.txt', 'reply.md', 'reply.json']) {
     expect(await summaryOf(text, name)).toMatchObject({
       cards,
       remarks: ['around 1', `around ${text.split('\n').length}`],
     });
+  }
 });
 
 test.each([

@@ -18,8 +18,9 @@ test.each([
   '// My deck\n[{"q": "Lease?", "a": "A lock",}, {"q": "Quorum?", "a": "Most"},]',
   '```json\n[{"q": "Lease?", "a": "A lock"}, {"q": "Quorum?", "a": "Most"}]\n```\n',
 ])('%j gives its cards, as a file or pasted', async (text) => {
-  for (const name of ['cards.json', 'cards.txt', ''])
+  for (const name of ['cards.json', 'cards.txt', '']) {
     expect(await summaryOf(text, name)).toMatchObject({ cards: ['Lease? → A lock', 'Quorum? → Most'], remarks: [] });
+  }
 });
 
 test('values stay as they were typed', async () => {

@@ -263,8 +263,9 @@ test.each([
 
 test('the headings of sections become tags in every style', async () => {
   const tags = async (cards: string) => (await read(`# Ops\n\nLocks\n-----\n\n${cards}`))?.cards[0]?.text.tags;
-  for (const cards of ['Q: Why?\nA: So', 'Why?::So', '- Why? #card\n  - So', '**Why?**\nSo\n\n**How?**\nThus'])
+  for (const cards of ['Q: Why?\nA: So', 'Why?::So', '- Why? #card\n  - So', '**Why?**\nSo\n\n**How?**\nThus']) {
     expect(await tags(cards)).toEqual(['Ops::Locks']);
+  }
 });
 
 test('text without any marks is not refused, and gives cards once the learner chooses a style', async () => {

@@ -34,8 +34,9 @@ test.each<object>([
     correct_answers: { answer_a_correct: 'false', answer_b_correct: 'true' },
   },
 ])('%j is answered by its correct option', async (item) => {
-  for (const text of [quiz(item), `{"quiz": ${quiz(item)}}`, quiz(item).slice(1, -1)])
+  for (const text of [quiz(item), `{"quiz": ${quiz(item)}}`, quiz(item).slice(1, -1)]) {
     expect(await summaryOf(text)).toMatchObject({ cards: ['Who? → Leader'], remarks: ['options 1'] });
+  }
 });
 
 test.each([

@@ -128,8 +128,9 @@ test.each([
   ['a || b', 'a || b', ['joined']],
 ])('the bars of %j stay in their cell', async (cell, html, remarks) => {
   const table = `${HEAD}| Why? | ${cell} |\n`;
-  for (const read of [await markdownIn(`## Part\n${table}`), await cardsIn(table)])
+  for (const read of [await markdownIn(`## Part\n${table}`), await cardsIn(table)]) {
     expect([answersOf(read), remarksOf(read)]).toEqual([[html], remarks]);
+  }
   expect(answersOf(await markdownIn(`## Which?\nThese:\n\n\n\n${table}`))[0]).toContain(`<td>${html}</td>`);
 });
 

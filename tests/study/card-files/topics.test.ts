@@ -10,8 +10,9 @@ test.each([
   ['201%', 'Raft::201%'],
 ])('the heading %j gives the tag %j', async (heading, tag) => {
   const numbered = (text: string): string[] => ['1', '2'].map((number) => text.replaceAll('%', number));
-  for (const card of ['Front: Why %?\n\nBack: So', '### Why %?\nSo'])
+  for (const card of ['Front: Why %?\n\nBack: So', '### Why %?\nSo']) {
     expect(await tagsIn(`# Raft\n${numbered(`## ${heading}\n${card}\n`).join('\n')}`)).toEqual(numbered(tag));
+  }
 });
 
 test('a number above several cards is their tag', async () => {

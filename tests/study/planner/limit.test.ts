@@ -224,8 +224,9 @@ test('first come sure mistakes, then easy cards after a pause, then the rest, an
       for (const [index, card] of queue.entries()) {
         const end = bounds.find((bound) => bound > index) ?? queue.length;
         const before = conceptOf(queue[index - 1] ?? '');
-        if (queue.slice(index, end).some((other) => conceptOf(other) !== before))
+        if (queue.slice(index, end).some((other) => conceptOf(other) !== before)) {
           expect(conceptOf(card)).not.toBe(before);
+        }
       }
       const recall = (card: string): number => {
         const row = rowOf.get(card);

@@ -31,8 +31,9 @@ async function miss(cards: readonly string[], days = 2): Promise<void> {
   forgotten = cards;
   for (let day = 0; day < days; day++) {
     learner.wait(1);
-    for (const card of cards)
+    for (const card of cards) {
       for (const grade of ['again', 'good'] as const) await learner.grade(card, 'review', grade);
+    }
     await learner.finishDay();
   }
 }

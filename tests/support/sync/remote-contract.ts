@@ -106,8 +106,9 @@ export function testRemoteContract(start: () => Promise<StorageServer>): void {
     await phone.writeCard('small', [small, ...large.slice(2)]);
     for (const device of [laptop, phone, phone, laptop, laptop]) await valueOf(device.sync());
     for (const device of [phone, laptop]) {
-      for (const { id, bytes } of [...large, small])
+      for (const { id, bytes } of [...large, small]) {
         expect(Buffer.compare((await valueOf(device.parts.images.get(id)))!.bytes, bytes)).toBe(0);
+      }
     }
     // On GitHub, each large picture has a bundle of its own.
     const bundles = (await valueOf(open(access).list())).filter(({ name }) => name.endsWith('.img'));

@@ -37,8 +37,9 @@ test('a path is recognized with a query, with a hash, with index.html, and witho
     '/learn/#books',
     '/learn/index.html',
     '/learn/index.html?x=1#y',
-  ])
+  ]) {
     expect(canonical(path)).toBe('/learn/');
+  }
   expect(canonical('/index.html')).toBe('/');
   expect(canonical('')).toBe('/');
 });

@@ -89,8 +89,9 @@ test('a reload keeps the place in a set, and counts no answer twice', async () =
 });
 
 test('a family of drills goes on at the level where the learner left it', async () => {
-  for (const level of [1, 1, 2, 2])
+  for (const level of [1, 1, 2, 2]) {
     await append(services, { kind: 'drillAnswered', family: family.id, level, isRight: true });
+  }
   await renderScreen(drillScreen, { family: family.id }, services);
   expect(await screen.findByText(/^You’ll continue at level 3 of 3/)).toBeTruthy();
   await press('Start');
@@ -103,8 +104,9 @@ test('the next review asks the missed questions themselves, and two about one ca
   const card = items[0]?.card ?? '';
   const missed = items.filter((item) => item.card === card).slice(0, 2);
   await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
-  for (const { id } of missed)
+  for (const { id } of missed) {
     await append(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
+  }
   services.pass({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
   for (const prompt of missed.map(wholeQuestion)) {
@@ -228,7 +230,7 @@ test('missed drills all return, and their review gets no further one', async () 
   expect(await loadNewQuestion(services, await readReview(services))).toHaveLength(1);
   const [card] = family.cards;
   await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
-  for (const seed of [1, 2])
+  for (const seed of [1, 2]) {
     await append(services, {
       kind: 'questionAnswered',
       item: drillHead(family, 2, seed).id,
@@ -236,6 +238,7 @@ test('missed drills all return, and their review gets no further one', async () 
       card,
       isRight: false,
     });
+  }
   services.pass({ days: 1 });
   const queue = await readReview(services);
   expect(await loadMissedQuestions(services, queue)).toHaveLength(2);

@@ -135,8 +135,9 @@ async function expectReviewToAgree(model: ReviewModel): Promise<string> {
   const day = await dayNow();
   const [task] = day.plan.open;
   expect(text().includes('Done for today')).toBe(day.isDone);
-  if (queueOf(day.collection!).entries.length + day.left.due + day.left.toRetry > 0)
+  if (queueOf(day.collection!).entries.length + day.left.due + day.left.toRetry > 0) {
     expect(text()).not.toMatch(/cards are done|Nothing is due/);
+  }
   if (day.left.due > 0) expect(text()).toContain(`${day.left.due} more card`);
   if (task?.kind === 'review') expect(mainButton()?.textContent).toContain(taskWords(task, day.rows).label);
   else expect(mainPath()).toBe(task ? taskWords(task, day.rows).path : '/');
@@ -157,9 +158,9 @@ async function expectEndingToAgree(place: Place): Promise<string> {
     expect(mainPath()).toBe(isDone ? '/' : taskWords(plan.open[0]!, rows).path);
     expect(aheadPath()).toContain(pathOfStep(plan.step!));
   } else if (!isAgain) expect(mainPath()).toContain(pathOfStep(plan.step!));
-  else if (successor?.module !== place.module && !rows.passed.has(place.module))
+  else if (successor?.module !== place.module && !rows.passed.has(place.module)) {
     expect(rereadingPath).toContain(`/check/${place.module}/`);
-  else if (successor) expect(rereadingPath).toBe(`/learn/${successor.module}/${successor.section}/`);
+  } else if (successor) expect(rereadingPath).toBe(`/learn/${successor.module}/${successor.section}/`);
   screen.getByRole('link', { name: isDone ? 'Done for today' : 'Stop here' });
   return isAgain ? 'again' : 'first';
 }

@@ -102,8 +102,9 @@ test('a button moves a step, keeps the focus, and announces the new position', (
 test('the arrow keys move the step whose button has the focus', () => {
   render(<Ordered />);
   screen.getByRole('button', { name: 'Move up It is lost' }).focus();
-  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp'])
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp']) {
     fireEvent.keyDown(document.activeElement as Element, { key });
+  }
   expect(screen.getAllByRole('listitem')[1]?.textContent).toBe('2It is lostMove upMove down');
 });
 

@@ -16,8 +16,9 @@ export async function readEditedKeys(progress: ProgressStore): Promise<Result<Re
   for (const event of events) {
     // The editor changes one text at a time.
     if (event.kind !== 'textsWritten' || event.of !== 'ownCard' || event.edits.length > 1) continue;
-    for (const { key, texts } of event.edits)
+    for (const { key, texts } of event.edits) {
       if (texts && !texts[IMPORT_FIELD] && !ofImports.has(event.version)) edited.add(key);
+    }
   }
   return ok(edited);
 }

@@ -32,8 +32,9 @@ export async function storeImages(
   if (wanted.length === 0) return ok([]);
   const room = await images.checkRoom(new Map(wanted.map(({ id, size }) => [id, size])));
   if (!room.ok) return room;
-  if (source.kind !== 'package')
+  if (source.kind !== 'package') {
     return images.add(imagesNamed(wanted, source.medium, onProgress)).catch(() => failed('unreadable' as const));
+  }
   const request = { kind: 'store', file: source.file, images: wanted, database: storageName('imageDatabase') } as const;
   return (await askPackageWorker(request, { onProgress })) ?? failed('noReader');
 }

@@ -34,18 +34,20 @@ export type SourceError =
 const isPicture = ({ name }: File): boolean => /\.(?:png|jpe?g|gif|webp|avif|bmp|svg)$/i.test(name);
 
 export async function openSource(chosen: Chosen, encoding?: string): Promise<Result<ImportSource, SourceError>> {
-  if (typeof chosen === 'string')
+  if (typeof chosen === 'string') {
     return new Blob([chosen]).size > LARGEST_FILE_BYTES
       ? failed('tooLarge')
       : textSource(PASTED, [{ name: '', text: chosen }], '', []);
+  }
   const others = chosen
     .filter((file) => !isPicture(file))
     .sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
   const [first] = others;
   if (first === undefined) return failed('onlyPictures');
   if (others.length > 1 && !others.every(({ name }) => hasMarkdownName(name))) return failed('severalFiles');
-  if (others.length > 1 && others.reduce((sum, { size }) => sum + size, 0) > LARGEST_FILE_BYTES)
+  if (others.length > 1 && others.reduce((sum, { size }) => sum + size, 0) > LARGEST_FILE_BYTES) {
     return failed('tooLarge');
+  }
   const files: TextFile[] = [];
   let legacyEncoding = '';
   for (const file of others) {

@@ -45,8 +45,9 @@ export function reviewOfFilter(
 ): Required<LoadedReview> {
   const { collection, imports } = list;
   const ids = new Set<string>();
-  for (const { card, isDeleted } of found)
+  for (const { card, isDeleted } of found) {
     if (!isDeleted && (filter.deck === '' || deckIdOf(card, imports) === filter.deck)) ids.add(card.id);
+  }
   const { isAtLimit, isShareOfToday, ...review } = filteredReview(collection, ids, countIntroduced(list, filter, ids));
   const place = { query: queryOfFilter(filter), origin: pageOfFilter(filter) };
   return { ...review, collection, filter: { ...place, ids, isAtLimit, isShareOfToday } };

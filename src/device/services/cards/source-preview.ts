@@ -78,10 +78,11 @@ const previewInWorker = (request: TextRequest, medium: ReadMedium, { onProgress,
       if (data.kind === 'progress') onProgress(data.fraction);
       else if (data.kind === 'part') parts.push(data);
       else if (data.kind === 'done') resolve(withParts(data.answer, parts));
-      else
+      else {
         sending = sending
           .then(() => medium(data.name, data.mostBytes))
           .then((bytes) => worker.postMessage({ kind: 'medium', bytes }), giveUp);
+      }
     });
     worker.postMessage({ kind: 'preview', database: storageName('database'), ...request });
   });

@@ -36,10 +36,12 @@ export function riskCount({ risks }: ReviewSummary): string {
 
 /** Follows the count, so that a low count is never taken for the whole story. */
 export function countCaveat({ setUps, risks }: ReviewSummary): string {
-  if (setUps.some((setUp) => notFoundIn(setUp, true).length > 0))
+  if (setUps.some((setUp) => notFoundIn(setUp, true).length > 0)) {
     return 'That doesn’t count the known risks outside the model, which are listed below.';
-  if (setUps.some(({ unseenLosses }) => unseenLosses.length > 0))
+  }
+  if (setUps.some(({ unseenLosses }) => unseenLosses.length > 0)) {
     return 'That doesn’t count data loss outside the model.';
+  }
   return risks.length === 0
     ? 'That only means nobody has found one yet.'
     : 'There may be others that aren’t counted here.';

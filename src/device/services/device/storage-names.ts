@@ -64,8 +64,9 @@ export async function chooseStorageNames(base: string): Promise<void> {
  * has lost it or because an older version never wrote one. In that case, we look for its data and its service worker.
  */
 async function arePlainNamesTaken(base: string): Promise<boolean> {
-  if (Object.keys(localStorage).some((key) => key.startsWith(suffixKey) && localStorage.getItem(key) === ''))
+  if (Object.keys(localStorage).some((key) => key.startsWith(suffixKey) && localStorage.getItem(key) === '')) {
     return true;
+  }
   const databases = ((await globalThis.indexedDB?.databases?.()) ?? []).map(({ name }) => name);
   // This deployment already has a database with a suffix, so the plain names were taken before.
   if (databases.includes(plainNames.database + base)) return true;

@@ -201,8 +201,9 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
       const tested = await alone(() => runTask({ pairing, task: 'test' }, () => {}, new AbortController().signal));
       if (!tested.ok) return tested;
       const { located: access = pairing.access } = 'located' in tested.value ? tested.value : {};
-      if (!kept.write('syncCode', codeOf({ ...pairing, access })))
+      if (!kept.write('syncCode', codeOf({ ...pairing, access }))) {
         return failed({ kind: 'device', fault: { kind: 'denied' } });
+      }
       keepStatus({ isCodeKept });
       void request(false);
       return ok(undefined);

@@ -41,8 +41,9 @@ export async function registerServiceWorker(
     await new Promise<void>((resolve) => whenIdle(resolve));
   }
   // A newer worker may have taken over before this code was loaded, and only its answer shows that.
-  if ((await askServiceWorker(registration.active, { type: 'PAGE_RUNS', startScript: startScript() })) === false)
+  if ((await askServiceWorker(registration.active, { type: 'PAGE_RUNS', startScript: startScript() })) === false) {
     offer();
+  }
 }
 
 /** Registers only if it has to, because `register` waits for a running install, whose downloads may stall. */
@@ -85,9 +86,9 @@ async function noteFailedInstall(): Promise<void> {
 /** Notes why the browser has not even begun to install the worker, and throws the error again. */
 async function noteRefusal(error: unknown): Promise<never> {
   const script = await fetch(href('/sw.js')).catch(() => undefined);
-  if (!script?.ok || !script.headers.get('content-type')?.includes('javascript'))
+  if (!script?.ok || !script.headers.get('content-type')?.includes('javascript')) {
     offlineError.value = { kind: 'failed' };
-  else if (error instanceof DOMException) offlineError.value = { kind: 'unsupported' };
+  } else if (error instanceof DOMException) offlineError.value = { kind: 'unsupported' };
   throw error;
 }
 

@@ -35,8 +35,9 @@ export function mergeText(versions: Versions): MergedText {
   const hasSidesOf = (other: Texts): boolean => SIDES.every((side) => texts[side] === other[side]);
   const sidesOf = (whole: Texts): Texts =>
     Object.fromEntries([...SIDES, MARKUP_FIELD].map((field) => [field, whole[field] ?? '']));
-  if (hasSidesOf(fileSides))
+  if (hasSidesOf(fileSides)) {
     return { texts: { ...texts, ...sidesOf(hasSidesOf(mySides) && !isUntouched(versions) ? mine : file) }, conflicts };
+  }
   if (!hasSidesOf(mySides)) return { texts, conflicts };
   // Unless the learner takes a side of the file's, their card stays exactly as it is.
   const isAsked = SIDES.some((side) => side in conflicts);

@@ -84,8 +84,9 @@ function answersOf(prompt: string): Answers {
     if (typeof node === 'string') return;
     const answer = filledIn(node.children);
     const words = wordsOf(answerOf({ markup: 'markdown', prompt: '', answer })).join(' ') || answer;
-    for (const number of node.numbers.filter((each) => each > 0))
+    for (const number of node.numbers.filter((each) => each > 0)) {
       answers.set(number, `${answers.get(number) ?? ''} ${words}`.trim());
+    }
     node.children.forEach(visit);
   };
   parseClozes(prompt).forEach(visit);

@@ -137,8 +137,9 @@ async function findByIdentity(groups: readonly Group[], withIds: readonly Group[
   }
   for (const group of groups) await findSame(group, withOneIdentity, search);
   const isOpen = ({ index }: FileRow): boolean => !search.found.has(index);
-  for (const group of withIds.filter(({ paired }) => paired.length === 0))
+  for (const group of withIds.filter(({ paired }) => paired.length === 0)) {
     for (const [row, key] of changedIn(group, group.own, isOpen, search)) take(search, row, key, 'id');
+  }
 }
 
 interface Likeness {
@@ -234,8 +235,9 @@ export function changedCardsOf(
   const keyByRow = new Map<number, string>();
   for (const group of groups) {
     const keys = [...group.own, ...group.paired].filter((key) => held.has(key));
-    for (const [{ index }, key] of changedIn(group, keys, isOpen, { known, inFile }))
+    for (const [{ index }, key] of changedIn(group, keys, isOpen, { known, inFile })) {
       if (!keyByRow.has(index)) keyByRow.set(index, key);
+    }
   }
   // A text has several identities once it has been paired, so two rows may want it.
   const rowsByKey = groupedBy(keyByRow, ([, key]) => key);

@@ -119,8 +119,9 @@ const isUnanswered = ({ prompt = '', answer = '' }: Partial<Record<'prompt' | 'a
 /** A card that an earlier release has accepted may be longer than the limit, and only has to fit into an event. */
 function isTooLong(text: CardText, { mine, outcome, otherwise, row }: Planned): boolean {
   const tagLength = text.tags.join(' ').length;
-  if (mine === undefined)
+  if (mine === undefined) {
     return cardLengthOf(text) > LONGEST_CARD_CHARACTERS || tagLength > LONGEST_OWN_WORDS_CHARACTERS;
+  }
   const isGrown =
     cardLengthOf(text) > Math.max(LONGEST_CARD_CHARACTERS, cardLengthOf({ prompt: '', answer: '', ...mine }));
   return (
@@ -152,8 +153,9 @@ function planMerge(stored: WritingRow, { identity, text }: IncomingCard, { histo
   const taken = editOf(key, shown, { ...texts, ...conflicts });
   if (!isDeleted(stored)) return { ...common, ...outcomesOfMerge({ file, mine, texts, conflicts }, edit, taken) };
   // Whoever has removed an import and then chooses its file again wants its cards back.
-  if (stored.deletions.every(({ version }) => removals.has(version)))
+  if (stored.deletions.every(({ version }) => removals.has(version))) {
     return { ...common, outcome: { kind: 'restored', edit: { ...edit, ...revivalOf(stored) } } };
+  }
   const isReworded = SIDES.some((side) => taken?.texts?.[side] !== undefined);
   return {
     ...common,

@@ -16,8 +16,9 @@ const ITEMS_PER_PART = 500;
 export function sendInParts<Cause>(previewed: Previewed<Cause>, send: (part: PreviewPart) => void): Previewed<Cause> {
   if (!previewed.ok) return previewed;
   const { plan, remarks } = previewed.value;
-  for (let from = 0; from < plan.texts.length; from += ITEMS_PER_PART)
+  for (let from = 0; from < plan.texts.length; from += ITEMS_PER_PART) {
     send({ kind: 'part', texts: plan.texts.slice(from, from + ITEMS_PER_PART), remarks: [] });
+  }
   for (let from = 0, to = 0; from < remarks.length; from = to) {
     to = from + ITEMS_PER_PART;
     // Remarks share the object of their row only within one message, and the page counts those objects.

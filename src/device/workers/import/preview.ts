@@ -77,8 +77,9 @@ export async function previewCards<ReadingError>(
   const whilePlanning: Pause = (fraction) => pause(READING + (1 - READING) * fraction);
   const plan = await planImport(log, incoming, { ...planning, declaredName, continues, updates }, whilePlanning);
   if (!plan.ok) return plan;
-  for (const kind of ['repeated', 'tooLong', 'known'] as const)
+  for (const kind of ['repeated', 'tooLong', 'known'] as const) {
     for (const { row } of plan.value[kind].flatMap((index) => incoming[index] ?? [])) leftOut.set(row, kind);
+  }
 
   // A note can give several texts, and its remarks count as long as one of them comes along.
   const planned = new Map(plan.value.texts.map((text) => [incoming[text.index]?.row, text]));

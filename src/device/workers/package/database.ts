@@ -66,8 +66,9 @@ async function openDatabase(bytes: Uint8Array): Promise<Database> {
     UPDATE sqlite_schema SET sql = replace(sql, 'COLLATE unicase', '') WHERE sql LIKE '%unicase%';
     PRAGMA writable_schema = RESET`);
   // Anki makes no views, and one in the place of a table could run for ever.
-  if (database.selectArrays("SELECT 1 FROM sqlite_schema WHERE sql LIKE 'CREATE VIEW%'").length > 0)
+  if (database.selectArrays("SELECT 1 FROM sqlite_schema WHERE sql LIKE 'CREATE VIEW%'").length > 0) {
     throw new Refusal('damagedPackage');
+  }
   return database;
 }
 

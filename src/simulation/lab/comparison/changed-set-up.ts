@@ -46,13 +46,14 @@ export function changedSetUp({ original, drawn, joins }: Inheritance, change: Ch
 
 function withSurroundings(own: LabSetUp, { setUp, part }: Change, planned: readonly TimedMove[]): LabSetUp {
   // The example that lacks a rule may have other clients and another network, and that would be a second change.
-  if ('broken' in part)
+  if ('broken' in part) {
     return {
       ...setUp,
       timed: own.timed,
       askers: own.askers,
       config: { ...setUp.config, requests: own.config.requests },
     };
+  }
   if (part.size === undefined) return setUp;
   const faults = planned.flatMap(labFaultOf);
   const rates = own.timed.clockRates;

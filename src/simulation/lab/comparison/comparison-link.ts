@@ -18,17 +18,19 @@ export function startCompared(
   wanted: LabSettings,
 ): Start & { readonly comparison: Comparison | null } {
   const start = startLabRun(entries, wanted);
-  if (wanted.change === undefined || start.started === null || start.error !== null)
+  if (wanted.change === undefined || start.started === null || start.error !== null) {
     return { ...start, comparison: null };
+  }
   const { id, joins } = wanted.change;
   const original = originalOf(start.started);
   const change = changesOf(original).find((each) => each.id === id);
-  if (change?.added.length !== joins.length || joins.some((node) => node >= original.setUp.names.length))
+  if (change?.added.length !== joins.length || joins.some((node) => node >= original.setUp.names.length)) {
     return {
       ...start,
       comparison: null,
       error: 'The change in this link can’t be applied, so this is the run without it.',
     };
+  }
   const comparison = compare(original, change, joins);
   if (wanted.changed === undefined) return { ...start, comparison };
   const { setUp } = comparison;

@@ -79,8 +79,9 @@ function candidatesOf(comparison: Comparison): readonly Amount[] {
   const { change, parting, own, changed } = comparison;
   const amounts = amountsOf(comparison);
   const badTime = amounts.find(({ kind }) => kind === 'badTime');
-  if (badTime === undefined || isOfNetwork(change))
+  if (badTime === undefined || isOfNetwork(change)) {
     return amounts.filter(({ kind }) => kind !== 'inside' || parting !== null);
+  }
   // A switch is meant to prevent something, and it has not done so if the same things happen in both runs.
   return change.group === 'switch' && storyOf(own) === storyOf(changed) ? [] : [badTime];
 }
@@ -168,8 +169,9 @@ function linkClauses(setUp: LabSetUp, moves: readonly TimedMove['move'][], kind:
   const cuts = moves.flatMap((move) => (move.kind === kind && 'between' in move ? [move.between] : []));
   return splitsAmong({ cuts }, setUp.order).map(({ sides }) => {
     const [few = [], many = []] = sides.toSorted((one, other) => one.length - other.length);
-    if (few.length === 1 && many.length > 1 && many.length === setUp.order.length - 1)
+    if (few.length === 1 && many.length > 1 && many.length === setUp.order.length - 1) {
       return `${nodesText(setUp, few)} ${faultWords[kind]}`;
+    }
     return `${nodesText(setUp, few)} can ${kind === 'cut' ? 'no longer' : 'once again'} reach ${nodesText(setUp, many)}`;
   });
 }

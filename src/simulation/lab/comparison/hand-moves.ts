@@ -98,10 +98,11 @@ export function withHandMoves(
 
 function isSame(one: AnyMove, other: AnyMove): boolean {
   if (one.kind !== other.kind) return false;
-  if ('packet' in one && 'packet' in other)
+  if ('packet' in one && 'packet' in other) {
     return (
       isSameKindOfMessage(one, other) && JSON.stringify(one.packet.message) === JSON.stringify(other.packet.message)
     );
+  }
   if ('between' in one && 'between' in other) return one.between.join() === other.between.join();
   if (one.kind === 'fire' && other.kind === 'fire' && one.timer !== other.timer) return false;
   return 'node' in one && 'node' in other && one.node === other.node;

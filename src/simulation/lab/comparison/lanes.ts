@@ -39,18 +39,20 @@ export const nounOf = ({ config, names }: LabSetUp, node: NodeId): string =>
 
 export function topicOf(setUp: LabSetUp): Topic {
   const { entry, guide, order, clients, names } = setUp;
-  if (entry.id === 'raft')
+  if (entry.id === 'raft') {
     return {
       title: 'When the cluster can commit',
       lanes: [{ name: '', stateIn: (world) => commitState(setUp, world) }],
       badTime: { name: 'Unable to commit a write', subject: 'The time spent unable to commit a write' },
     };
-  if (locks.includes(entry.id))
+  }
+  if (locks.includes(entry.id)) {
     return {
       title: 'Which nodes believe they’re in charge',
       lanes: [{ name: '', stateIn: (world) => chargeState(setUp, world) }],
       badTime: { name: 'More than one node in charge', subject: 'The time with more than one node in charge' },
     };
+  }
   const isReplicated = guide.picture === 'replicas' || guide.picture === 'logs';
   const nodes = isReplicated ? order.filter((node) => !clients.includes(node)) : order;
   return {
@@ -97,8 +99,9 @@ function nodeState(setUp: LabSetUp, world: AnyWorld, node: NodeId): LaneState {
   const state = world.nodes[node];
   if (state === undefined || state.status === 'down') return { label: 'down', clause: `${name} is down`, tone: 'bad' };
   const summary = summaryOf(config, world, node);
-  if (guide.picture === 'leases')
+  if (guide.picture === 'leases') {
     return shown(name, guide.bars?.label?.(state, node, names) ?? roleOf(config, world, node) ?? '');
+  }
   if (guide.picture === 'holdings') return shown(name, holdingsText(summary.row ? { row: summary.row } : summary));
   const heading = guide.columns?.state;
   const value = factOf(summary, heading ? 'state' : 'value') ?? cellsText(summary);

@@ -6,8 +6,9 @@ export function whyNoEffect(comparison: Comparison): string {
   const { change, original } = comparison;
   if ('broken' in change.part) return 'The rule only matters for an ordering of events that didn’t come up here.';
   if (change.part.loss !== undefined) return whyLossHasNoEffect(comparison);
-  if (change.part.latency !== undefined)
+  if (change.part.latency !== undefined) {
     return 'A slower network only delays messages, and here that didn’t change how the run ends.';
+  }
   const effects = changedSettings(comparison).flatMap((setting) => original.setUp.guide.effects?.[setting] ?? []);
   return effects.join(' ') || 'Nothing on the timelines depended on this setting.';
 }

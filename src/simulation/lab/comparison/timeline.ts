@@ -68,20 +68,23 @@ export function timelineOf(setUp: LabSetUp, past: Past, until: number): Timeline
   let losses = 0;
   const note = ({ at, world, event, move, past: { steps } }: Kept): void => {
     const isFaultGoingOn = isFault(move) && faults.at(-1)?.at === at;
-    for (const { stateIn, stretches } of lanes)
+    for (const { stateIn, stretches } of lanes) {
       extend(stretches, { ...stateIn(world), at, steps, cause: event?.text ?? null }, isFaultGoingOn);
+    }
     const earlier = inCharge(setUp, before);
-    for (const node of inCharge(setUp, world))
+    for (const node of inCharge(setUp, world)) {
       if (!earlier.includes(node)) crowns.push({ at, steps, name: names[node] ?? '' });
+    }
     if (isFaultGoingOn) faults.pop();
     if (isFault(move)) faults.push({ at, steps });
-    for (const entry of world.history.slice(before.history.length))
+    for (const entry of world.history.slice(before.history.length)) {
       requests[entry.operation] = {
         client: names[entry.node] ?? '',
         at: requests[entry.operation]?.at ?? at,
         endedAt: entry.kind === 'returned' ? at : null,
         hasFailed: entry.kind === 'returned' && FAILURES.has(entry.response?.kind ?? entry.response),
       };
+    }
     if (move.kind !== 'tick') stepsByCount.push(steps);
     if (move.kind === 'drop') losses++;
     before = world;

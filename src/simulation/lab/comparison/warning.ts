@@ -28,7 +28,8 @@ export function warningOf({ original, setUp, own, changed }: Comparison): Warnin
 
 /** Why a set-up is known to be unsafe, or `null` if it is not. Every rule that can be broken has a run that shows the harm. */
 export function dangerOf({ settings, assessment }: LabSetUp): string | null {
-  if (settings.broken !== undefined)
+  if (settings.broken !== undefined) {
     return 'With the rule broken, the lab can find a run that goes wrong in the example cluster.';
+  }
   return assessment?.kind === 'unsafe' ? assessment.text : null;
 }

@@ -52,12 +52,14 @@ function linkWords(
   const links = moves.flatMap((move) => ('between' in move ? [move.between] : []));
   const [fewer, more] = (isCutting ? [before, after] : [after, before]).map((world) => nodesCutOff(world, order));
   const alone = more?.filter((node) => !fewer?.includes(node)) ?? [];
-  if (alone.length > 0 && links.every((link) => link.some((node) => alone.includes(node))))
+  if (alone.length > 0 && links.every((link) => link.some((node) => alone.includes(node)))) {
     return `${list(alone)} ${alone.length === 1 ? 'is' : 'are'} ${isCutting ? 'cut off' : 'reconnected'}`;
+  }
   if (links.length === 1) return `The link between ${list(links[0] ?? [])} ${isCutting ? 'is cut' : 'is restored'}`;
   const [split, ...further] = splitsAmong({ cuts: links }, order);
-  if (split === undefined || further.length > 0)
+  if (split === undefined || further.length > 0) {
     return `${links.length} links ${isCutting ? 'are cut' : 'are restored'}`;
+  }
   const [ones, others] = split.sides;
   return `${list(ones)} can ${isCutting ? 'no longer' : 'once again'} reach ${list(others)}`;
 }
@@ -71,8 +73,9 @@ export function lossEvent(
   if (kindOf(setUp, world, packet) === 'routine') return null;
   const { from, to } = packet;
   const lost = narrator.sentence(world, { kind: 'drop', packet });
-  if (world.nodes[to]?.status === 'down')
+  if (world.nodes[to]?.status === 'down') {
     return { kind: 'loss', text: `${lost}, because ${narrator.names[to]} is down.`, topic: `down ${to}` };
+  }
   if (!isCut(world, from, to)) return { kind: 'loss', text: `${lost}, because the network drops it.` };
   return { kind: 'loss', text: `${lost}, because the link is cut.`, topic: `cut from ${from}` };
 }

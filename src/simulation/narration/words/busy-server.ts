@@ -4,10 +4,11 @@ import { recurring, type ProtocolWords } from '#simulation/narration/protocol-wo
 
 export const busyServerWords: ProtocolWords<BusyServer> = {
   message: ({ name, names, sender, mail, was, response }, { kind, attempt }) => {
-    if (kind === 'answer')
+    if (kind === 'answer') {
       return response
         ? `${name} is served, because the reply to try ${attempt} arrived in time`
         : `${name} ignores ${mail}, because it arrived too late`;
+    }
     const { working } = was.volatile;
     return working
       ? `${name} queues ${sender}’s try ${attempt}, because it’s still busy with ${names[working.customer]}`

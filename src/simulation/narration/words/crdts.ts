@@ -53,11 +53,13 @@ function setWords<State extends { readonly removed: readonly string[] }>(
       const [earlier, now] = [elements(was.durable.state), elements(is.durable.state)];
       const lost = listed(earlier.filter((element) => !now.includes(element)));
       const gained = listed(now.filter((element) => !earlier.includes(element)));
-      if (lost)
+      if (lost) {
         return `${name} drops ${lost}${gained && ` and adds ${gained}`}, because ${sender}’s state marks ${lost} as removed`;
+      }
       if (gained) return `${name} adds ${gained}, because ${sender} has an add that ${name} knows no removal for`;
-      if (is.durable.state.removed.length > was.durable.state.removed.length)
+      if (is.durable.state.removed.length > was.durable.state.removed.length) {
         return `${name} keeps its value, but adds a tombstone, because ${sender}’s state has a removal`;
+      }
       return JSON.stringify(is.durable.state).length > JSON.stringify(was.durable.state).length
         ? routine(
             `${name} shows the same as before, but now knows of another addition, because ${sender}’s state has it`,
@@ -96,13 +98,15 @@ export const sharedTextWords: ProtocolWords<CrdtProtocol<TextState, TextUpdate>>
 export const operationCounterWords: ProtocolWords<OperationCounter> = {
   message: (step, { kind, number }) => {
     const { name, from, sender, mail, was, is, sent } = step;
-    if (kind === 'acknowledge')
+    if (kind === 'acknowledge') {
       return is.durable === was.durable
         ? ignoresLateAnswer(step)
         : routine(`${name} won’t resend increment no. ${number}, because ${sender} acknowledged it`);
+    }
     if (sent.length === 0) return routine(`${name} doesn’t count ${mail} yet, because an earlier one is missing`);
-    if (is.durable.value === was.durable.value)
+    if (is.durable.value === was.durable.value) {
       return routine(`${name} skips ${mail}, because it recognises the number`);
+    }
     return number > (was.durable.delivered[from] ?? 0)
       ? `${name} now counts ${is.durable.value}, because ${mail} is new to it`
       : `${name} now counts ${is.durable.value}, because it doesn’t notice it already counted ${mail}`;

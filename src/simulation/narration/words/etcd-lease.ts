@@ -13,8 +13,9 @@ export const etcdLeaseWords: ProtocolWords<EtcdLease> = {
     const { lock, results } = was.durable;
     switch (message.kind) {
       case 'lock':
-        if (!lock)
+        if (!lock) {
           return `${name} gives the lock to ${sender} at revision ${is.durable.revision}, because nobody holds it`;
+        }
         return routine(
           lock.owner === from
             ? `${name} confirms the lock again, because ${sender} already holds it`
@@ -25,14 +26,17 @@ export const etcdLeaseWords: ProtocolWords<EtcdLease> = {
           ? routine(`${name} renews ${sender}’s lease, because the keep-alive arrived in time`)
           : ignores(step, 'that lock is gone');
       case 'write':
-        if (results.includes(message.revision))
+        if (results.includes(message.revision)) {
           return routine(`${name} just acknowledges ${sender}’s result, because it’s already stored`);
-        if (is.durable.results === results)
+        }
+        if (is.durable.results === results) {
           return recurring(
             `${name} rejects ${sender}’s result, because the lock is no longer at revision ${message.revision}`,
           );
-        if (broken !== undefined)
+        }
+        if (broken !== undefined) {
           return `${name} stores ${sender}’s result, because the write doesn’t check who holds the lock`;
+        }
         return `${name} stores ${sender}’s result and frees the lock, because the lock is still at revision ${message.revision}`;
       case 'locked':
         return is.volatile === was.volatile

@@ -10,10 +10,11 @@ export const etcdWatchWords: ProtocolWords<EtcdWatch> = {
     const [reply] = sent;
     switch (message.kind) {
       case 'watch':
-        if (reply?.kind !== 'events')
+        if (reply?.kind !== 'events') {
           return recurring(
             `${name} rejects a watch from revision ${message.from}, because it has compacted its history up to revision ${is.durable.compactedTo}`,
           );
+        }
         return routine(
           reply.puts.length === 0
             ? `${name} reports no changes, because nothing was written from revision ${message.from} on`
@@ -24,8 +25,9 @@ export const etcdWatchWords: ProtocolWords<EtcdWatch> = {
           `${name} sends the current value with revision ${is.durable.revision}, because a read needs no history`,
         );
       case 'events':
-        if (isNews)
+        if (isNews) {
           return `${name} now sees ${view}, because ${sender} reports that change, and watches from revision ${next}`;
+        }
         return routine(`${name} keeps its value, because ${sender}’s response has no change it’s waiting for`);
       case 'compacted':
         if (reply) return recurring(`${name} asks for the current value, because the changes it missed are gone`);

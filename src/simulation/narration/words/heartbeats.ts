@@ -19,8 +19,9 @@ export const heartbeatsWords: ProtocolWords<Heartbeats> = {
     if (timer !== 'watch') return null;
     const { watched } = is.volatile;
     const accused = watched.filter(({ isSuspected }, at) => isSuspected && !was.volatile.watched[at]?.isSuspected);
-    if (accused[0])
+    if (accused[0]) {
       return `${name} suspects ${listed(accused.map(({ peer }) => names[peer] ?? ''))}, because its timeout of ${counted(accused[0].timeout, 'tick')} has expired`;
+    }
     const trusted = watched.find(({ isSuspected }) => !isSuspected);
     if (!trusted) return null;
     const waited = `${is.clock - trusted.heardAt} of ${counted(trusted.timeout, 'tick')}`;

@@ -29,11 +29,13 @@ export const replicaSetWords: ProtocolWords<ReplicaSet> = {
         );
       case 'listed':
       case 'event':
-        if (sent[0]?.kind === 'list')
+        if (sent[0]?.kind === 'list') {
           return `${name} asks for the full list, because a gap in the versions shows it missed an event`;
+        }
         if (cache === was.volatile.cache) return ignores(step, 'its copy is at least as new');
-        if (message.kind === 'listed')
+        if (message.kind === 'listed') {
           return `${name} now has ${podsText(cache)}, because ${sender}’s list is newer than its copy`;
+        }
         return `${name} ${message.verb === 'create' ? 'adds' : 'drops'} ${message.pod}, because ${sender} reports that it was ${message.verb}d`;
       case 'cached':
         return reconciles(step, message);
@@ -56,10 +58,12 @@ const podsText = (list: PodList | null): string => counted(list?.pods.length ?? 
 
 function reconciles({ name, sender, was, sent: [write], broken }: NodeMove<ReplicaSet>, list: PodList): Telling {
   const shows = `${sender} shows ${podsText(list)}`;
-  if (write?.kind === 'write')
+  if (write?.kind === 'write') {
     return `${name} asks to ${write.verb} ${write.pod}, because ${shows}, and it wants ${write.verb === 'create' ? 'more' : 'fewer'}`;
+  }
   if (was.volatile.writing) return routine(`${name} does nothing yet, because it’s still waiting for its last write`);
-  if (list.version < was.volatile.wrote && broken !== 'readsOldCache')
+  if (list.version < was.volatile.wrote && broken !== 'readsOldCache') {
     return routine(`${name} does nothing yet, because ${sender}’s reply is older than its own last write`);
+  }
   return routine(`${name} does nothing, because ${shows}, which is what it wants`);
 }

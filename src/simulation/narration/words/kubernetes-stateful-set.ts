@@ -11,15 +11,18 @@ export const statefulSetWords: ProtocolWords<StatefulSet> = {
   message: (step, message) => {
     const { name, from, sender, was, is } = step;
     const { db0 } = is.durable;
-    if (message.kind === 'stopped')
+    if (message.kind === 'stopped') {
       return db0 === was.durable.db0
         ? ignoresLateAnswer(step)
         : `${name} ${creates(step)}, because ${sender} confirms that the old pod has stopped`;
+    }
     if (message.kind === 'heartbeat') {
-      if (db0?.node !== from)
+      if (db0?.node !== from) {
         return routine(`${name} tells ${sender} not to run a pod, because db-0 isn’t assigned to it`);
-      if (db0 !== was.durable.db0)
+      }
+      if (db0 !== was.durable.db0) {
         return `${name} assigns db-0 #${db0.uid} to ${sender}, because it can reach that node again`;
+      }
       return routine(
         db0.isDeleting
           ? `${name} tells ${sender} to stop db-0 #${db0.uid}, because the pod is marked for deletion`
@@ -28,10 +31,11 @@ export const statefulSetWords: ProtocolWords<StatefulSet> = {
     }
     if (is.volatile === was.volatile) return ignores(step, 'that order is stale');
     const [ran, runs] = [was.volatile.runs, is.volatile.runs];
-    if (runs === ran)
+    if (runs === ran) {
       return routine(
         `${name} ${runs === null ? 'stays idle' : `keeps running db-0 #${runs}`}, because ${sender} requests no change`,
       );
+    }
     return `${name} ${runs === null ? `stops db-0 #${ran}` : `starts db-0 #${runs}`}, because ${sender} tells it to`;
   },
   timer: (step, timer) => {

@@ -41,8 +41,9 @@ export const leaseLockWords: ProtocolWords<LeaseLock> = {
 
 function askedForLock({ name, names, sender, was, is, sent }: NodeMove<LeaseLock>): Telling {
   const { lease, token } = was.durable;
-  if (lease && sent.length === 0)
+  if (lease && sent.length === 0) {
     return routine(`${name} makes ${sender} wait, because ${names[lease.client]}’s lease lasts until ${lease.ends}`);
+  }
   if (is.durable.token === token) return routine(`${name} extends ${sender}’s lease, because it’s a duplicate request`);
   const reason = lease ? `by its clock ${names[lease.client]}’s lease has expired` : 'the lock is free';
   return `${name} grants the lock to ${sender} with token ${is.durable.token}, because ${reason}`;
@@ -53,8 +54,9 @@ function askedToWrite(step: NodeMove<LeaseLock>, value: string, token: number): 
   const write = `${sender}’s write of ${value} with token ${token}`;
   const { highest } = was.durable;
   if (sent[0]?.kind === 'Refused') return recurring(`${name} rejects ${write}, because it has seen a higher token`);
-  if (broken === 'noFencingToken' || options['comparesTokens'] === false)
+  if (broken === 'noFencingToken' || options['comparesTokens'] === false) {
     return recurring(`${name} accepts ${sender}’s write of ${value}, because it doesn’t check who holds the lock`);
+  }
   const reason = token < highest ? `it has forgotten token ${highest}` : 'it hasn’t seen a higher token';
   return recurring(`${name} accepts ${write}, because ${reason}`);
 }

@@ -14,8 +14,9 @@ export const outboxWords: ProtocolWords<Outbox> = {
           ? `${name} forgets the event for ${message.order}, because ${sender} has stored it`
           : ignoresLateAnswer(step);
       case 'deliver':
-        if (!was.durable.packed.includes(message.order))
+        if (!was.durable.packed.includes(message.order)) {
           return `${name} packs ${message.order}, because this order is new to it`;
+        }
         return is.durable === was.durable
           ? `${name} doesn’t pack ${message.order} again, because it recognises the order`
           : `${name} packs ${message.order} again, because it doesn’t check for duplicates`;
@@ -26,8 +27,9 @@ export const outboxWords: ProtocolWords<Outbox> = {
     }
   },
   request: ({ name, sentence, was, is }) => {
-    if (is.durable.outbox.length > was.durable.outbox.length)
+    if (is.durable.outbox.length > was.durable.outbox.length) {
       return `${sentence}, so ${name} stores the order and its event in one transaction`;
+    }
     return is.durable === was.durable
       ? `${sentence}, and ${name} publishes the event before committing the order`
       : `${sentence}, so ${name} stores the order, but keeps its event only in memory`;

@@ -27,8 +27,9 @@ export const paxosWords: ProtocolWords<Paxos> = {
           ? `${name} abandons ballot ${message.ballot}, because ${sender} has promised the higher ballot ${message.promised}`
           : ignores(step, 'it has abandoned that ballot');
       case 'Propose':
-        if (was.volatile.chosen !== null)
+        if (was.volatile.chosen !== null) {
           return `${name} rejects ${sender}’s ${message.value}, because ${was.volatile.chosen} is already chosen`;
+        }
         return was.durable.wants
           ? recurring(
               `${name} doesn’t act on ${sender}’s request, because it’s already working on ${was.durable.wants.value}`,
@@ -47,10 +48,11 @@ export const paxosWords: ProtocolWords<Paxos> = {
 const promisedBy = ({ durable, volatile }: RunningNode<Paxos>): number => volatile.promised ?? durable.promised;
 
 function proposes({ name, sentence, was, is, sent }: NodeMove<Paxos>): Telling | null {
-  if (is.durable.begun > was.durable.begun)
+  if (is.durable.begun > was.durable.begun) {
     return is.volatile.chosen === null
       ? `${sentence}, and asks the others for promises in ballot ${is.durable.ballot}`
       : `${name} counts ${is.volatile.chosen} as chosen immediately, because its own acceptance is enough here`;
+  }
   return sent[0]?.kind === 'Propose' ? recurring(`${sentence}, but only tells the leader, the sole proposer`) : null;
 }
 
@@ -58,8 +60,9 @@ function asAcceptor(step: NodeMove<Paxos>, message: Extract<PaxosMessage, { kind
   const { name, sender, was, sent } = step;
   const promised = promisedBy(was);
   const ballot = `${sender}’s ballot ${message.ballot}`;
-  if (sent[0]?.kind === 'Reject')
+  if (sent[0]?.kind === 'Reject') {
     return recurring(`${name} rejects ${ballot}, because it has promised the higher ballot ${promised}`);
+  }
   const reason =
     message.ballot < promised
       ? `although it has promised ballot ${promised}`
@@ -74,17 +77,21 @@ function asProposer(step: NodeMove<Paxos>, message: Extract<PaxosMessage, { kind
   const { name, names, from, was, is, sent } = step;
   const { phase, answers } = was.volatile;
   const isPromise = message.kind === 'Promise';
-  if (phase !== (isPromise ? 'preparing' : 'accepting') || message.ballot !== was.durable.ballot)
+  if (phase !== (isPromise ? 'preparing' : 'accepting') || message.ballot !== was.durable.ballot) {
     return ignoresLateAnswer(step);
-  if (is.volatile.phase === phase)
+  }
+  if (is.volatile.phase === phase) {
     return routine(`${name} keeps waiting, because no majority has ${isPromise ? 'promised' : 'accepted'} yet`);
+  }
   const who = listed([...answers, from].toSorted((one, other) => one - other).map((node) => names[node] ?? ''));
   const request = sent.find((each) => each.kind === 'Accept');
-  if (!isPromise || !request)
+  if (!isPromise || !request) {
     return `${name} knows that ${is.volatile.chosen} is chosen, because ${who} accepted it, and they’re a majority`;
+  }
   const asks = `${who} have promised, so ${name} asks everyone to accept ${request.value}`;
-  if (!message.accepted && !was.volatile.proposal)
+  if (!message.accepted && !was.volatile.proposal) {
     return `${asks}, its own value, because no promise has reported another`;
+  }
   return request.value === was.durable.wants?.value && step.broken === 'proposersIgnorePromisedValues'
     ? `${asks}, whatever they accepted before`
     : `${asks}, the highest-ballot value they reported`;

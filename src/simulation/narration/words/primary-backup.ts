@@ -17,8 +17,9 @@ export const primaryBackupWords: ProtocolWords<PrimaryBackup> = {
     switch (message.kind) {
       case 'write':
         if (!was.durable.isPrimary) return ignores(step, 'it isn’t the primary');
-        if (is.durable.log === was.durable.log)
+        if (is.durable.log === was.durable.log) {
           return routine(`${name} doesn’t store ${message.value} again, because it’s already in its log`);
+        }
         return isAcknowledged
           ? `${name} stores ${message.value} and acknowledges it, because it doesn’t wait for backups`
           : `${name} stores ${message.value} but doesn’t acknowledge it yet, because no backup has it`;
@@ -32,8 +33,9 @@ export const primaryBackupWords: ProtocolWords<PrimaryBackup> = {
           : follows(step, message.epoch);
       case 'replicated':
         if (isAcknowledged) return `${name} acknowledges the write, because with ${sender}, enough replicas have it`;
-        if (!was.durable.isPrimary || message.epoch !== was.durable.epoch)
+        if (!was.durable.isPrimary || message.epoch !== was.durable.epoch) {
           return ignores(step, `it no longer leads epoch ${message.epoch}`);
+        }
         return routine(
           `${name} notes ${sender}’s ack and ${is.volatile.unanswered.length > 0 ? 'keeps waiting, because it needs more acks' : 'does nothing else, because no reply is due'}`,
         );

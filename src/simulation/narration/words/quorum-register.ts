@@ -22,10 +22,12 @@ export const quorumRegisterWords: ProtocolWords<QuorumRegister> = {
       case 'write':
       case 'handOff': {
         const value = message.held.value ?? 'nothing';
-        if (message.kind === 'write' && message.home !== null)
+        if (message.kind === 'write' && message.home !== null) {
           return `${name} keeps ${value} as a hint and acknowledges the write, because it’s ${names[message.home]}’s fallback node`;
-        if (!isNewer(message.held, was.durable.held))
+        }
+        if (!isNewer(message.held, was.durable.held)) {
           return routine(`${name} just acknowledges ${step.mail}, because its own value is at least as new`);
+        }
         return message.kind === 'write'
           ? `${name} stores ${value} and sends an ack to ${sender}, because it has nothing newer`
           : `${name} stores ${value}, because ${sender} hands off the hint it kept for ${name}`;
@@ -54,14 +56,16 @@ function counts({ name, names, from, is, response }: NodeMove<QuorumRegister>, o
     const got = counted(now.heard.length, open.phase === 'ask' ? 'response' : 'ack');
     return routine(`${name} keeps waiting, because it has only ${got} and needs more for a quorum`);
   }
-  if (now !== null)
+  if (now !== null) {
     return open.request.kind === 'read'
       ? `${name} has enough replies, but writes “${now.held.value ?? 'nothing'}” back to the replicas, because a read only returns what a quorum has stored`
       : `${name} has seen enough versions, so it writes ${now.held.value} with a higher one`;
+  }
   const enough = `${counted(open.heard.length + 1, 'ack is', 'acks are')} enough`;
   if (response?.kind !== 'read') return `${name} reports ${open.held.value} as written, because ${enough} for a quorum`;
-  if (open.phase === 'store')
+  if (open.phase === 'store') {
     return `${name} reads ${response.value ?? 'nothing'}, because ${enough} for its write-back`;
+  }
   const quorum = listed([...open.heard, from].toSorted((one, other) => one - other).map((node) => names[node] ?? ''));
   return response.value === null
     ? `${name} reads nothing, because its quorum, ${quorum}, returned no value`

@@ -70,21 +70,24 @@ function received(step: ServerStep, message: RaftMessage): Telling {
 
 function answered(step: ServerStep, answer: MessageOfKind<'Vote' | 'PreVoteReply' | 'AppendEntriesReply'>): Telling {
   const { name, sender, mail, was, is } = step;
-  if (was.role === 'pre-candidate' && is.role === 'candidate')
+  if (was.role === 'pre-candidate' && is.role === 'candidate') {
     return `Enough servers would vote for ${name}, so it starts an election in term ${is.currentTerm}`;
-  if (is.currentTerm > was.currentTerm)
+  }
+  if (is.currentTerm > was.currentTerm) {
     return routine(
       `${name} becomes a follower in term ${is.currentTerm}, because ${sender}’s reply has that higher term`,
     );
+  }
   if (is.commitIndex > was.commitIndex) return committed(step);
   const awaiting = { Vote: 'candidate', PreVoteReply: 'pre-candidate', AppendEntriesReply: 'leader' }[answer.kind];
   if (is.role !== awaiting || answer.term < is.currentTerm) return ignoresLateAnswer(step);
-  if (answer.kind !== 'AppendEntriesReply')
+  if (answer.kind !== 'AppendEntriesReply') {
     return routine(
       answer.voteGranted
         ? `${name} counts ${mail} and keeps waiting, because it needs more votes`
         : `${name} is no closer to a majority, because ${sender} voted no`,
     );
+  }
   return routine(
     answer.success
       ? `${name} notes how far ${sender}’s log matches, but can’t commit anything new`
@@ -130,16 +133,18 @@ function whySteppedDown({ self, names, from, sender, was, is, after }: ServerSte
 }
 
 function timedOut({ name, was, is }: ServerStep): Telling {
-  if (is.role === 'pre-candidate')
+  if (is.role === 'pre-candidate') {
     return recurring(
       `${name}’s election timer runs out. With Pre-Vote, it stays in term ${is.currentTerm} and first asks whether it could win`,
       `${name} asks`,
     );
-  if (was.role === 'candidate')
+  }
+  if (was.role === 'candidate') {
     return recurring(
       `${name} didn’t get enough votes before timing out, so it tries again in term ${is.currentTerm}`,
       `${name} tries again`,
     );
+  }
   return `${name} times out without hearing from a leader, so it starts an election in term ${is.currentTerm}`;
 }
 
@@ -153,8 +158,9 @@ function askedForVote(step: ServerStep, request: MessageOfKind<'RequestVote' | '
   }
   if ('voteGranted' in reply && reply.voteGranted) {
     if (isPreVote) return routine(`${name} would vote for ${sender}, because ${sender}’s log is not behind its own`);
-    if (was.votedFor === from && was.currentTerm === request.term)
+    if (was.votedFor === from && was.currentTerm === request.term) {
       return routine(`${name} repeats its vote, because it already voted for ${sender} in term ${request.term}`);
+    }
     const why = step.broken
       ? `it remembers no other vote in term ${request.term}`
       : `it has cast no other vote in term ${request.term}, and ${sender}’s log is not behind its own`;
@@ -171,10 +177,12 @@ function askedForVote(step: ServerStep, request: MessageOfKind<'RequestVote' | '
 function whyRefused({ names, self, from, sender, is }: ServerStep, term: number, isPreVote: boolean): string {
   if (term < is.currentTerm) return `it’s already in term ${is.currentTerm}`;
   const isSameTerm = term === is.currentTerm;
-  if (isSameTerm && is.votedFor !== null && is.votedFor !== from)
+  if (isSameTerm && is.votedFor !== null && is.votedFor !== from) {
     return `it already voted for ${is.votedFor === self ? 'itself' : names[is.votedFor]} in term ${is.currentTerm}`;
-  if (isSameTerm && isPreVote && is.leader !== undefined)
+  }
+  if (isSameTerm && isPreVote && is.leader !== undefined) {
     return `${names[is.leader]} already leads term ${is.currentTerm}`;
+  }
   return `${sender}’s log is behind its own`;
 }
 
@@ -185,11 +193,12 @@ function overwritten(was: Server, is: Server): readonly LogEntry[] {
 
 function askedToAppend(step: ServerStep, { term, prevLogIndex, prevLogTerm }: MessageOfKind<'AppendEntries'>): Telling {
   const { name, sender, was, is, broken } = step;
-  if (term < was.currentTerm)
+  if (term < was.currentTerm) {
     return recurring(
       `${name} rejects ${sender} as leader, because it’s in term ${was.currentTerm} and ${sender} is only in term ${term}`,
       `rejects ${sender}`,
     );
+  }
   const lost = overwritten(was, is);
   if (lost.length > 0) {
     const why = broken
@@ -197,11 +206,12 @@ function askedToAppend(step: ServerStep, { term, prevLogIndex, prevLogTerm }: Me
       : `Raft allows that, because ${lost.length === 1 ? 'it was' : 'they were'} never committed`;
     return `${sender} overwrites ${name}’s ${values(lost)} from term ${lost[0]?.term}. ${why}`;
   }
-  if ((is.log[prevLogIndex - 1]?.term ?? 0) !== prevLogTerm)
+  if ((is.log[prevLogIndex - 1]?.term ?? 0) !== prevLogTerm) {
     return recurring(
       `${name}’s log doesn’t match ${sender}’s at entry ${prevLogIndex}, so it rejects the append, and ${sender} will try an earlier entry`,
       `${name} doesn’t match`,
     );
+  }
   const added = is.log.slice(was.log.length);
   if (added.length > 1) return `${name} catches up, because ${sender} sends it the missing ${values(added)}`;
   const leader = `${sender}, the leader of term ${term}`;
@@ -223,11 +233,12 @@ function committed(step: ServerStep): Telling {
 }
 
 function askedToWrite({ name, sender, was, is }: ServerStep, { value }: MessageOfKind<'ClientRequest'>): Telling {
-  if (is.role !== 'leader')
+  if (is.role !== 'leader') {
     return recurring(
       `${name} ignores the write of ${value}, because it isn’t leader, so ${sender} will try the next server`,
       `ignores ${value}`,
     );
+  }
   return is.log === was.log
     ? routine(`${name} doesn’t add ${value} again, because that write is already in its log`)
     : `${name} appends ${sender}’s ${value} as entry ${is.log.length} and sends it to the others, because it’s leader in term ${is.currentTerm}`;

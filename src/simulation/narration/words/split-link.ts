@@ -5,10 +5,11 @@ import { ignores, ignoresLateAnswer, routine, type ProtocolWords } from '#simula
 export const splitLinkWords: ProtocolWords<SplitLink> = {
   message: (step, message) => {
     const { name, names, sender, mail, was, is, sent, response } = step;
-    if (message.kind === 'copy')
+    if (message.kind === 'copy') {
       return is.durable === was.durable
         ? ignores(step, 'its own value is at least as new')
         : `${name} now holds ${is.durable.value}, because ${sender}’s value is newer than its own`;
+    }
     if (message.kind === 'answer') {
       if (response) return `${name} ${outcomeOf(response, sender)}`;
       return sent.length === 0

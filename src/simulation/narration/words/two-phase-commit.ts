@@ -5,10 +5,11 @@ export const twoPhaseCommitWords: ProtocolWords<TwoPhaseCommit> = {
   message: (step, message) => {
     const { self, name, sender, was, is } = step;
     const { outcome, isPrepared } = was.durable;
-    if (outcome !== null)
+    if (outcome !== null) {
       return message.kind === 'Inquire'
         ? recurring(`${name} tells ${sender} to ${outcome}, because it knows the outcome`)
         : ignores(step, `it has already ${outcome === 'commit' ? 'committed' : 'aborted'}`);
+    }
     switch (message.kind) {
       case 'Prepare':
         if (isPrepared) return ignores(step, 'it has already voted');

@@ -10,8 +10,9 @@ export const versionVectorsWords: ProtocolWords<VersionVectors> = {
       const drops = gained.length > 0 ? `replaces ${values(lost)} with ${values(gained)}` : `drops ${values(lost)}`;
       return `${name} ${drops}, because ${sender}’s vector shows that ${sender} has seen and overwritten ${values(lost)}`;
     }
-    if (gained.length === 0)
+    if (gained.length === 0) {
       return routine(`${name} keeps ${values(now)}, because its vector covers every value that ${sender} sends`);
+    }
     return kept.length === 0
       ? `${name} stores ${values(gained)}, because its vector doesn’t cover that write yet`
       : `${name} stores ${values(gained)} next to ${values(kept)}, because neither write has replaced the other`;
@@ -21,10 +22,12 @@ export const versionVectorsWords: ProtocolWords<VersionVectors> = {
     const { client } = request;
     const lost = without(was.durable.siblings, is.durable.siblings);
     const kept = without(was.durable.siblings, lost);
-    if (lost.length > (response?.values.length ?? 0))
+    if (lost.length > (response?.values.length ?? 0)) {
       return `${sentence}, and ${name} drops ${values(lost)}, because the new vector claims more than ${client} has read`;
-    if (lost.length > 0)
+    }
+    if (lost.length > 0) {
       return `${sentence}, which replaces ${values(lost)}, because ${client} has read ${lost.length > 1 ? 'them' : 'it'}`;
+    }
     return kept.length > 0
       ? `${sentence}, and ${name} keeps ${values(kept)} too, because ${client} hasn’t read ${kept.length > 1 ? 'them' : 'it'}`
       : null;

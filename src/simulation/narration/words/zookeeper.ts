@@ -13,8 +13,9 @@ import {
 export const zooKeeperWords: ProtocolWords<ZooKeeper> = {
   message: (step, message) => {
     const { name, from, sender, was, is, sent } = step;
-    if (was.durable.expired.includes(from))
+    if (was.durable.expired.includes(from)) {
       return recurring(`${name} rejects ${sender}, because its session has ended`);
+    }
     const isNews = is.volatile !== was.volatile;
     switch (message.kind) {
       case 'ping':
@@ -36,8 +37,9 @@ export const zooKeeperWords: ProtocolWords<ZooKeeper> = {
             )
           : ignoresLateAnswer(step);
       case 'isFirst':
-        if (isNews)
+        if (isNews) {
           return `${name} believes it holds the lock, because ${sender} said that lock-${message.sequence} is first`;
+        }
         return was.volatile.asking?.kind === 'wait' && !message.isFirst
           ? routine(`${name} keeps waiting, because its lock-${message.sequence} wasn’t first`)
           : ignoresLateAnswer(step);
@@ -67,8 +69,9 @@ function askedWhoIsFirst(step: NodeMove<ZooKeeper>, sequence: number): Telling {
   const { name, from, sender, is, sent, broken } = step;
   const [reply] = sent;
   if (reply?.kind !== 'isFirst') return ignores(step, 'that lock node is gone');
-  if (reply.isFirst)
+  if (reply.isFirst) {
     return recurring(`${name} tells ${sender} that it’s first, because lock-${sequence} is the lowest number left`);
+  }
   const watched = is.durable.watches.find(({ by }) => by === from)?.watched;
   const reason =
     broken === undefined

@@ -48,8 +48,9 @@ export const clockCondition = (kind: ClockKind): Invariant<World<Clocks>> => ({
   name: 'Clock Condition',
   violation: (world) => {
     for (const { truth, claim, first, second } of eventPairs(kind, world)) {
-      if (truth === 'before' && claim !== 'before')
+      if (truth === 'before' && claim !== 'before') {
         return `${second.name} followed from ${first.name}, and is not stamped later`;
+      }
     }
     return null;
   },

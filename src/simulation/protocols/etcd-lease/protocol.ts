@@ -112,13 +112,14 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
     message: EtcdLeaseMessage,
   ): Reaction => {
     const { operation, holds } = volatile;
-    if (operation !== null && message.kind === 'locked' && holds === null)
+    if (operation !== null && message.kind === 'locked' && holds === null) {
       return {
         durable,
         volatile: { operation, holds: message.revision },
         effects: [setTimer('keepAlive', 10), setTimer('work', 20), clearTimer('retry')],
       };
-    if (operation !== null && message.kind === 'wrote' && message.revision === holds)
+    }
+    if (operation !== null && message.kind === 'wrote' && message.revision === holds) {
       return {
         durable,
         volatile: idle,
@@ -128,14 +129,16 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
           clearTimer('retry'),
         ],
       };
+    }
     return { durable, volatile, effects: [] };
   };
 
   const onTimer = (durable: EtcdLeaseDurable, volatile: EtcdLeaseVolatile, timer: EtcdLeaseTimer): Reaction => {
     const { operation, holds } = volatile;
     // The lease has expired, and the store cannot ask the owner whether it is still working, so it deletes the key.
-    if (timer === 'ttl')
+    if (timer === 'ttl') {
       return { durable: { ...durable, revision: durable.revision + 1, lock: null }, volatile, effects: [] };
+    }
     if (operation === null) return { durable, volatile, effects: [] };
     if (holds === null) return { durable, volatile, effects: ask({ kind: 'lock' }) };
     const effects =
@@ -150,8 +153,9 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
     newDisk: () => ({ revision: 1, lock: null, results: [] }),
     boot: ({ lock }) => ({ volatile: idle, effects: lock ? [ttlTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
-      if (event.kind === 'request')
+      if (event.kind === 'request') {
         return { durable, volatile: { operation: event.operation, holds: null }, effects: ask({ kind: 'lock' }) };
+      }
       if (event.kind === 'timer') return onTimer(durable, volatile, event.timer);
       return self === etcd
         ? receiveAtEtcd(durable, volatile, event.from, event.message)

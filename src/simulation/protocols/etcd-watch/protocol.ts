@@ -73,12 +73,13 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
     wanted: EtcdWatchRequest,
   ): Reaction => {
     const { revision, puts } = durable;
-    if (wanted.kind === 'compact')
+    if (wanted.kind === 'compact') {
       return {
         durable: { ...durable, compactedTo: revision, puts: puts.slice(-1) },
         volatile,
         effects: [respond(operation, revision)],
       };
+    }
     const put = { revision: revision + 1, value: wanted.value };
     return {
       durable: { ...durable, ...put, puts: [...puts, put] },
@@ -134,8 +135,9 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
     boot: (_, { self }) => ({ volatile: { view: null, next: 2 }, effects: self === watcher ? [pollTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
       if (event.kind === 'request') return onRequest(durable, volatile, event.operation, event.request);
-      if (event.kind === 'timer')
+      if (event.kind === 'timer') {
         return { durable, volatile, effects: [send(etcdNode, { kind: 'watch', from: volatile.next }), pollTimer] };
+      }
       return self === etcdNode
         ? receiveAtStore(durable, volatile, event.from, event.message)
         : receiveAtWatcher(durable, volatile, event.message);

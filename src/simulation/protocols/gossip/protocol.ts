@@ -58,12 +58,13 @@ export function gossip({ broken }: GossipOptions = {}): Gossip {
         };
       }
       if (event.message.kind === 'known') return { durable, volatile: { ...volatile, tells: false }, effects: [] };
-      if (!durable.knows)
+      if (!durable.knows) {
         return {
           durable: { knows: true },
           volatile: { ...volatile, tells: true },
           effects: [setTimer('round', PERIOD / 2, PERIOD)],
         };
+      }
       return {
         durable,
         volatile,

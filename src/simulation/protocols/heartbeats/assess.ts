@@ -10,18 +10,20 @@ export function assessHeartbeats({ options, latency, loss }: ChosenSetUp): Asses
   const slowest = Math.ceil(latency[1]);
   // A second passes between two heartbeats, and A's clock can be a second ahead of B's.
   const longestSilence = slowest + 2;
-  if (timeout <= longestSilence)
+  if (timeout <= longestSilence) {
     return {
       kind: 'unsafe',
       text: `A heartbeat takes up to ${slowest} s, so A’s clock can count ${longestSilence} s between two of them. With a timeout of ${timeout} s, A can suspect B although B is well.`,
       breakingRun: (config) => silenceOf(config, timeout, false),
     };
-  if (loss > 0)
+  }
+  if (loss > 0) {
     return {
       kind: 'unsafe',
       text: 'If enough heartbeats in a row get lost, A suspects B although B is well. A longer timeout only makes that rarer.',
       breakingRun: (config) => silenceOf(config, timeout, true),
     };
+  }
   return {
     kind: 'sound',
     text: `A timeout of ${timeout} s outlasts every delay of this network. A can still suspect B wrongly if B is paused or cut off.`,

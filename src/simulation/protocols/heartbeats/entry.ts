@@ -36,8 +36,9 @@ export function boundedDelays({ delay, horizon }: { readonly delay: number; read
   return ({ nodes, network }: World<Heartbeats>): boolean => {
     const clocks = nodes.map(({ clock }) => clock);
     const latest = Math.max(...clocks);
-    if (latest > horizon || clocks.some((clock, node) => clock > (clocks[node - 1] ?? latest) || clock < latest - 1))
+    if (latest > horizon || clocks.some((clock, node) => clock > (clocks[node - 1] ?? latest) || clock < latest - 1)) {
       return false;
+    }
     if (network.some(({ from, message }) => (clocks[from] ?? 0) - message.sentAt > delay)) return false;
     return nodes.every(
       ({ status, volatile, clock }) =>

@@ -56,8 +56,9 @@ export function variationError(
   { brokenRules, sizes = [], options: known = {} }: Pick<CatalogEntry, 'brokenRules' | 'sizes' | 'options'>,
   { broken, size, options = {} }: Pick<Variation, 'broken' | 'size' | 'options'>,
 ): VariationError | null {
-  if (broken !== undefined && !Object.hasOwn(brokenRules, broken))
+  if (broken !== undefined && !Object.hasOwn(brokenRules, broken)) {
     return { kind: 'unknownRule', broken, known: Object.keys(brokenRules) };
+  }
   if (size !== undefined && !sizes.includes(size)) return { kind: 'unknownSize', wanted: size, known: sizes };
   const option = Object.keys(options).find(
     (name) => !Object.hasOwn(known, name) || shapeOf(known[name]) !== shapeOf(options[name]),

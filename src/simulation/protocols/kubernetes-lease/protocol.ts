@@ -76,8 +76,9 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
     const timers = isLeading && !isRenewing ? [retryTimer, renewDeadlineTimer] : [retryTimer];
     const isHolder = isLeading && observed?.record.holder === self;
     const isFree = observed !== null && (observed.record.holder === null || isExpired);
-    if (!observed || (!isHolder && !isFree))
+    if (!observed || (!isHolder && !isFree)) {
       return { durable, volatile: tried, effects: [send(apiServer, { kind: 'get' }), ...timers] };
+    }
     const record = { holder: self, transitions: observed.record.transitions + (isHolder ? 0 : 1) };
     const put = send(apiServer, { kind: 'put', version: observed.version, record });
     return { durable, volatile: tried, effects: [put, ...timers] };
@@ -90,8 +91,9 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
     message: LeaseElectionMessage,
   ): Reaction => {
     const store = durable.store as ObjectStore<LeaseRecord>;
-    if (message.kind === 'get')
+    if (message.kind === 'get') {
       return { durable, volatile, effects: [send(from, { kind: 'lease', ...observedIn(store) })] };
+    }
     if (message.kind !== 'put') return { durable, volatile, effects: [] };
     const expected = broken === 'versionIsNotCompared' ? null : message.version;
     const written = updateObject(store, 'lease', message.record, expected);
@@ -111,8 +113,9 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
   ): Reaction => {
     if (volatile.observed && version <= volatile.observed.version) return { durable, volatile, effects: [] };
     const observed = { version, record };
-    if (record.holder !== self)
+    if (record.holder !== self) {
       return { durable, volatile: { ...volatile, observed, isExpired: false }, effects: [expiryTimer] };
+    }
     return {
       durable,
       volatile: { observed, isExpired: false, leads: record.transitions, isRenewing: false },

@@ -94,8 +94,9 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
     message: ReplicaSetMessage,
   ): Reaction => {
     const store = durable.store as ObjectStore<null>;
-    if (message.kind !== 'write')
+    if (message.kind !== 'write') {
       return { durable, volatile, effects: [send(from, { kind: 'listed', ...podsIn(store) })] };
+    }
     const { verb, pod } = message;
     const { store: after } = verb === 'create' ? createObject(store, pod, null) : deleteObject(store, pod);
     // A repeated create finds that its pod already exists. Answer with that pod's version, because that is the version
@@ -123,8 +124,9 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
     if (message.kind === 'read') return { ...unchanged, effects: [send(from, { kind: 'cached', ...cache })] };
     if ((message.kind !== 'listed' && message.kind !== 'event') || message.version <= cache.version) return unchanged;
     const { version } = message;
-    if (message.kind === 'listed')
+    if (message.kind === 'listed') {
       return { ...unchanged, volatile: { ...volatile, cache: { version, pods: message.pods } } };
+    }
     if (version > cache.version + 1) return { ...unchanged, effects: [send(apiServer, { kind: 'list' })] };
     const tells = broken === 'edgeTriggered' && message.verb === 'delete';
     return {
@@ -141,10 +143,12 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
   ): Reaction => {
     const { writing, wrote, owed } = volatile;
     if (message.kind === 'cached') return reconcile(durable, volatile, message);
-    if (message.kind === 'news')
+    if (message.kind === 'news') {
       return writing ? { durable, volatile: { ...volatile, owed: owed + 1 }, effects: [] } : create(durable, volatile);
-    if (message.kind !== 'written' || writing?.pod !== message.pod || writing.verb !== message.verb)
+    }
+    if (message.kind !== 'written' || writing?.pod !== message.pod || writing.verb !== message.verb) {
       return { durable, volatile, effects: [] };
+    }
     const rested = { ...volatile, writing: null, wrote: Math.max(wrote, message.version) };
     if (owed > 0) return create(durable, { ...rested, owed: owed - 1 });
     return { durable, volatile: rested, effects: [clearTimer('retry')] };

@@ -181,25 +181,28 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
     }),
     step: (durable, volatile, event, { self, size }) => {
       if (event.kind === 'request') return onRequest(durable, volatile, event.operation, event.request, size);
-      if (event.kind === 'timer')
+      if (event.kind === 'timer') {
         return event.timer === 'heartbeat'
           ? beat(durable, volatile)
           : evict(durable, volatile, machineOf(event.timer), size);
+      }
       return self === controlPlane
         ? receiveAtControlPlane(durable, volatile, event.from, event.message, size)
         : receiveAtKubelet(durable, volatile, event.message);
     },
     labels: {
       message: (message) => {
-        if (message.kind === 'heartbeat')
+        if (message.kind === 'heartbeat') {
           return message.runs === null ? 'Heartbeat' : `Heartbeat (runs #${message.runs})`;
+        }
         if (message.kind === 'stopped') return `stopped db-0 #${message.uid}`;
         if (message.uid === null) return 'run nothing';
         return `${message.isDeleting ? 'stop' : 'run'} db-0 #${message.uid}`;
       },
       messageWords: (message) => {
-        if (message.kind === 'stopped')
+        if (message.kind === 'stopped') {
           return { brief: 'stopped', noun: `confirmation that db-0 #${message.uid} has stopped` };
+        }
         // A kubelet ignores an order that answers a heartbeat from before its restart, so tell the two apart.
         const boot = message.boot > 1 ? `boot ${message.boot}` : '';
         if (message.kind === 'heartbeat') {
@@ -215,8 +218,9 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
       messageOnBoard: (message) => {
         if (message.kind === 'stopped') return `stopped #${message.uid}`;
         const boot = message.boot > 1 ? `, boot ${message.boot}` : '';
-        if (message.kind === 'heartbeat')
+        if (message.kind === 'heartbeat') {
           return `${message.runs === null ? 'heartbeat' : `I run #${message.runs}`}${boot}`;
+        }
         return message.uid === null
           ? `run nothing, v${message.version}${boot}`
           : `${message.isDeleting ? 'stop' : 'run'} #${message.uid}, v${message.version}${boot}`;

@@ -70,12 +70,13 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
         return { durable, volatile, effects: [...copies, syncTimer] };
       }
       const { operation, request } = event;
-      if (request.kind === 'read')
+      if (request.kind === 'read') {
         return {
           durable,
           volatile,
           effects: [respond(operation, { kind: 'read', value: register?.value ?? null })],
         };
+      }
       const { value } = request;
       const written = newer(register, { value, stamp: stampAfter(register?.stamp, clock, self) });
       return {

@@ -112,8 +112,9 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
     if (message.kind !== 'Write') return { durable, volatile, effects: [] };
     const { token, value } = message;
     const highest = savesToken ? durable.highest : volatile.token;
-    if (token < highest && comparesTokens && broken !== 'noFencingToken')
+    if (token < highest && comparesTokens && broken !== 'noFencingToken') {
       return { durable, volatile, effects: [send(from, { kind: 'Refused', token })] };
+    }
     return {
       durable: { ...durable, written: { token, value }, highest: Math.max(durable.highest, token) },
       volatile: savesToken ? volatile : { ...volatile, token: Math.max(highest, token) },
@@ -138,8 +139,9 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
       };
     }
     const isAnswer = message.kind === 'Written' || message.kind === 'Refused';
-    if (!isAnswer || phase !== 'writing' || job === null || message.token !== token)
+    if (!isAnswer || phase !== 'writing' || job === null || message.token !== token) {
       return { durable, volatile, effects: [] };
+    }
     return {
       durable,
       volatile: idle,
@@ -159,8 +161,9 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
   ): Reaction => {
     const { phase, job, token, ends } = volatile;
     if (job === null) return { durable, volatile, effects: [] };
-    if (timer === 'check' && phase === 'holding' && clock < ends)
+    if (timer === 'check' && phase === 'holding' && clock < ends) {
       return { durable, volatile: { ...volatile, phase: 'writing' }, effects: [setTimer('write', 0, 0.1)] };
+    }
     if (phase !== 'writing') return acquire(durable, job, clock);
     const effects = [send(store, { kind: 'Write', token, value: job.value }), setTimer('retry', 1, 2)];
     return { durable, volatile, effects };
@@ -171,8 +174,9 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
     newDisk: () => ({ token: 0, lease: null, written: null, highest: 0 }),
     boot: () => ({ volatile: idle, effects: [] }),
     step: (durable, volatile, event, { self, clock }) => {
-      if (event.kind === 'request')
+      if (event.kind === 'request') {
         return acquire(durable, { operation: event.operation, value: event.request }, clock);
+      }
       if (event.kind === 'timer') return onTimer(durable, volatile, event.timer, clock);
       const { from, message } = event;
       if (self === lockService) return receiveAtLockService(durable, volatile, from, message, clock);

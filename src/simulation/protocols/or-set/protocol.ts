@@ -30,7 +30,7 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
     name: 'OR-Set',
     empty: (size) => ({ added: [], removed: [], counts: Array.from({ length: size }, () => 0) }),
     update: ({ added, removed, counts }, { kind, element }, self) => {
-      if (kind === 'remove')
+      if (kind === 'remove') {
         return {
           added,
           removed: union(
@@ -39,6 +39,7 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
           ),
           counts,
         };
+      }
       const count = (counts[self] ?? 0) + 1;
       const tag = broken === 'tagsAreNotUnique' ? `${element}#` : `${element}#${self}.${count}`;
       return { added: union(added, [tag]), removed, counts: counts.with(self, count) };

@@ -169,8 +169,9 @@ const labels: Outbox['labels'] = {
   response: (response) => response,
   role: () => null,
   change: ({ durable: before }, { durable: after }) => {
-    if (after.orders.length > before.orders.length)
+    if (after.orders.length > before.orders.length) {
       return after.outbox.length > before.outbox.length ? 'stores order and event' : 'stores the order';
+    }
     return after.packed.length > before.packed.length ? `packs ${after.packed.at(-1)}` : null;
   },
   summary: (durable, volatile, self) => summaries[self]?.(durable, volatile) ?? {},

@@ -30,9 +30,11 @@ export function chosenValues({ nodes }: World<Paxos>): readonly string[] {
   const add = (value: string): void => void (values.includes(value) || values.push(value));
   for (const { volatile, durable } of nodes) {
     if (volatile && volatile.chosen !== null) add(volatile.chosen);
-    for (const { ballot, value } of durable.votes)
-      if (2 * nodes.filter((node) => node.durable.votes.some((vote) => vote.ballot === ballot)).length > nodes.length)
+    for (const { ballot, value } of durable.votes) {
+      if (2 * nodes.filter((node) => node.durable.votes.some((vote) => vote.ballot === ballot)).length > nodes.length) {
         add(value);
+      }
+    }
   }
   return values;
 }
@@ -77,11 +79,13 @@ function withoutIdlePackets(world: World<Paxos>): World<Paxos> {
     const receiver = nodes[to];
     const sender = nodes[from];
     if (!receiver || !sender) return true;
-    if (!('ballot' in message))
+    if (!('ballot' in message)) {
       return message.kind === 'Propose' || receiver.volatile?.chosen !== message.value || budget.crashes > 0;
+    }
     const { ballot, kind } = message;
-    if (kind === 'Prepare' || kind === 'Accept')
+    if (kind === 'Prepare' || kind === 'Accept') {
       return ballot >= receiver.durable.promised || ballot === sender.durable.ballot;
+    }
     if (ballot !== receiver.durable.ballot) return false;
     return kind === 'Reject' || receiver.volatile?.phase === (kind === 'Promise' ? 'preparing' : 'accepting');
   };

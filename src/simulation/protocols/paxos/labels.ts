@@ -64,8 +64,9 @@ export const paxosLabels = (leader: NodeId | undefined): Paxos['labels'] => ({
   }),
   change: (before, after) => {
     const { accepted } = after.durable;
-    if (accepted && accepted !== before.durable.accepted)
+    if (accepted && accepted !== before.durable.accepted) {
       return `accepted ${accepted.value} at ballot ${accepted.ballot}`;
+    }
     const promised = after.volatile.promised ?? after.durable.promised;
     return promised === (before.volatile.promised ?? before.durable.promised) ? null : `promised ballot ${promised}`;
   },
@@ -75,7 +76,7 @@ export const paxosLabels = (leader: NodeId | undefined): Paxos['labels'] => ({
 function acceptorFacts({ promised, accepted }: PaxosDurable, memory: PaxosVolatile | null): readonly Fact[] {
   const ballot = memory?.promised ?? promised;
   const facts: Fact[] = [];
-  if (ballot > 0)
+  if (ballot > 0) {
     facts.push({
       name: 'promised',
       column: 'detail',
@@ -83,7 +84,8 @@ function acceptorFacts({ promised, accepted }: PaxosDurable, memory: PaxosVolati
       brief: `${ballot}`,
       isOnDisk: promised > 0,
     });
-  if (accepted)
+  }
+  if (accepted) {
     facts.push({
       name: 'accepted',
       column: 'state',
@@ -91,6 +93,7 @@ function acceptorFacts({ promised, accepted }: PaxosDurable, memory: PaxosVolati
       brief: `${accepted.value} at ${accepted.ballot}`,
       isOnDisk: true,
     });
+  }
   return facts;
 }
 

@@ -46,11 +46,13 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
       volatile,
       effects: [retryTimer, ...effects],
     });
-    if (leader !== undefined && leader !== context.self)
+    if (leader !== undefined && leader !== context.self) {
       return repeat([send(leader, { kind: 'Propose', value: wants.value })]);
+    }
     if (phase === 'preparing') return repeat(toOthers(context, { kind: 'Prepare', ballot }));
-    if (phase === 'accepting' && proposal)
+    if (phase === 'accepting' && proposal) {
       return repeat(toOthers(context, { kind: 'Accept', ballot, value: proposal.value }));
+    }
     return prepare(durable, volatile, context);
   }
 
@@ -85,8 +87,9 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     if (phase !== 'preparing' || ballot !== durable.ballot || wants === null) return { durable, volatile, effects: [] };
     const answers = withNode(volatile.answers, from);
     const newest = accepted && accepted.ballot > (proposal?.ballot ?? 0) ? accepted : proposal;
-    if (!isQuorum(answers, context))
+    if (!isQuorum(answers, context)) {
       return { durable, volatile: { ...volatile, answers, proposal: newest }, effects: [] };
+    }
     const value = newest && broken !== 'proposersIgnorePromisedValues' ? newest.value : wants.value;
     const accepting: PaxosVolatile = { ...volatile, phase: 'accepting', answers: [], proposal: { ballot, value } };
     const own = accept(durable, { ballot, value });
@@ -117,8 +120,9 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     context: Context,
   ): Reaction {
     const { phase, proposal } = volatile;
-    if (phase !== 'accepting' || ballot !== durable.ballot || proposal === null)
+    if (phase !== 'accepting' || ballot !== durable.ballot || proposal === null) {
       return { durable, volatile, effects: [] };
+    }
     const answers = withNode(volatile.answers, from);
     if (!isQuorum(answers, context)) return { durable, volatile: { ...volatile, answers }, effects: [] };
     const { value } = proposal;

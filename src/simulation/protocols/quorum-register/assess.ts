@@ -14,13 +14,15 @@ export function assessQuorums({ size: n, options }: ChosenSetUp): Assessment<Quo
     ['R', r, 'read'],
     ['W', w, 'write'],
   ] as const) {
-    if (count > n)
+    if (count > n) {
       return {
         kind: 'impossible',
         text: `${name} = ${count} is more than N = ${n}, so no ${operation} could ever get enough answers.`,
       };
-    if (count < 1 || !Number.isInteger(count))
+    }
+    if (count < 1 || !Number.isInteger(count)) {
       return { kind: 'impossible', text: `${name} counts replicas, so it is a whole number from 1 to N.` };
+    }
   }
   const readsTheLast = ({ to, message }: Sent): boolean => message.kind !== 'read' || to >= n - r;
   const readsTheFirst = ({ to, message }: Sent): boolean => message.kind !== 'read' || to < r;
@@ -28,23 +30,26 @@ export function assessQuorums({ size: n, options }: ChosenSetUp): Assessment<Quo
     (isChosen: (node: NodeId) => boolean) =>
     ({ to, message }: Sent): boolean =>
       message.kind !== 'write' || isChosen(to);
-  if (r + w <= n)
+  if (r + w <= n) {
     return unsafe(`R + W = ${r + w} is not more than N = ${n}, so a read can miss a finished write.`, [
       ['writer', writesTo((node) => node < w)],
       ['reader', readsTheLast],
     ]);
-  if (standIns > 0)
+  }
+  if (standIns > 0) {
     return unsafe('Fallback nodes count towards W, but reads do not ask them, so a read can miss a finished write.', [
       ['writer', writesTo((node) => node >= n), 'retries'],
       ['reader', readsTheFirst],
     ]);
+  }
   // A read that asks every replica sees whatever an earlier read has seen, so it needs no write-back.
-  if (!writesBack && r < n)
+  if (!writesBack && r < n) {
     return unsafe('Reads do not write back, so during a write, a later read can return an older value.', [
       ['writer', (sent) => sent.message.kind !== 'written' && writesTo((node) => node === 0)(sent)],
       ['reader', readsTheFirst],
       ['reader', readsTheLast],
     ]);
+  }
   const spareForReads = n - (writesBack ? Math.max(r, w) : r);
   const spareForWrites = n - (options['asksVersion'] === true ? Math.max(r, w) : w);
   return {

@@ -18,8 +18,9 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
     if (message.kind === 'written') return 'Written';
     const value = message.held.value ?? 'nothing';
     if (message.kind === 'value') return `Value(${value})`;
-    if (message.kind === 'write')
+    if (message.kind === 'write') {
       return message.home === null ? `Write(${value})` : `Write(${value}, for ${nodeLetter(message.home)})`;
+    }
     return message.kind === 'handOff' ? `HandOff(${value})` : 'HandedOff';
   },
   messageWords: (message) => {
@@ -55,8 +56,9 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
     return isRead ? 'reads' : 'asks for versions';
   },
   summary: ({ held, hints }, memory, self) => {
-    if (self < replicas)
+    if (self < replicas) {
       return { facts: heldFacts('holds', held, clients).map((fact) => ({ ...fact, isOnDisk: true })) };
+    }
     if (self < clients) return { row: hintRow(hints) };
     return memory?.open ? { facts: openFacts(memory.open, clients) } : {};
   },

@@ -20,13 +20,15 @@ export function causeInRaft(world: World<Raft>, servers: number): string | null 
   const [leader] = leaders.toSorted((one, other) => termOf(other) - termOf(one));
   const of = `of ${numberWords[servers] ?? servers} servers`;
   const count = (number: number): string => numberWords[number] ?? `${number}`;
-  if (leader === undefined)
+  if (leader === undefined) {
     return most < majority
       ? `No leader: no server reaches more than ${count(most)} ${of}, itself included, and ${count(majority)} votes are needed.`
       : `No leader at the moment, but ${nodeLetter(up.find((self) => reachedBy(self).length === most) ?? 0)} reaches ${count(most)} ${of}, itself included, and ${count(majority)} votes are enough.`;
+  }
   const reached = reachedBy(leader);
-  if (reached.length < majority)
+  if (reached.length < majority) {
     return `${nodeLetter(leader)} cannot commit: it reaches ${count(reached.length)} ${of}, itself included, and ${count(majority)} have to store an entry.`;
+  }
   // A server with a newer term is about to depose the leader.
   if (reached.some((self) => termOf(self) > termOf(leader))) return null;
   return `${nodeLetter(leader)} can commit: it reaches ${count(reached.length)} ${of}, itself included, and ${count(majority)} are enough.`;

@@ -21,8 +21,9 @@ export function hearLeader(server: ServerDraft, leader: NodeId): void {
 
 export function hearFollower(server: ServerDraft, follower: NodeId): void {
   const { heardFrom } = server;
-  if (heardFrom && !heardFrom.includes(follower))
+  if (heardFrom && !heardFrom.includes(follower)) {
     server.heardFrom = [...heardFrom, follower].toSorted((one, other) => one - other);
+  }
 }
 
 /** Begins to count who answers the leader. */

@@ -59,8 +59,9 @@ const logMatching: Invariant<World<Raft>> = {
       for (let index = 0; index < one.log.length && index < other.log.length; index++) {
         const own = one.log[index];
         agrees &&= isSame(own, other.log[index]);
-        if (!agrees && own?.term === other.log[index]?.term)
+        if (!agrees && own?.term === other.log[index]?.term) {
           return `${name(one)} and ${name(other)} differ before or at index ${index + 1}, where the terms are the same`;
+        }
       }
       return null;
     }),
@@ -76,8 +77,9 @@ const leaderCompleteness: Invariant<World<Raft>> = {
     findInPairs(world, (leader, other) => {
       if (!isLeader(leader) || leader.currentTerm < other.currentTerm) return null;
       for (let index = 0; index < commitIndexOf(other); index++) {
-        if (!isSame(leader.log[index], other.log[index]))
+        if (!isSame(leader.log[index], other.log[index])) {
           return `${name(leader)} leads term ${leader.currentTerm} without entry ${index + 1}, which ${name(other)} has committed`;
+        }
       }
       return null;
     }),
@@ -89,8 +91,9 @@ const stateMachineSafety: Invariant<World<Raft>> = {
     findInPairs(world, (one, other) => {
       const both = Math.min(commitIndexOf(one), commitIndexOf(other));
       for (let index = 0; index < both; index++) {
-        if (!isSame(one.log[index], other.log[index]))
+        if (!isSame(one.log[index], other.log[index])) {
           return `${name(one)} and ${name(other)} have committed different entries at index ${index + 1}`;
+        }
       }
       return null;
     }),

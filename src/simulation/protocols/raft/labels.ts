@@ -91,8 +91,9 @@ export const raftLabels = (servers: number, quorum: number): Raft['labels'] => (
     const isNew = current.votedFor !== old.votedFor || durable.currentTerm !== before.durable.currentTerm;
     if (current.votedFor !== null && isNew) news.push(`voted for ${nodeLetter(current.votedFor)}`);
     if (durable.log !== before.durable.log) news.push(logChange(before.durable.log, durable.log, ({ term }) => term));
-    if (current.commitIndex > old.commitIndex)
+    if (current.commitIndex > old.commitIndex) {
       news.push(`committed ${values(durable.log.slice(old.commitIndex, current.commitIndex))}`);
+    }
     return news.join('; ') || null;
   },
   nodeNoun: (self, size) => (self === servers && size === servers + 1 ? 'the client' : undefined),

@@ -120,6 +120,7 @@ function advanceCommitIndex(server: ServerDraft): void {
     isQuorum(options, 1 + matchIndex.filter((match) => match > index).length);
   const index = 1 + log.findLastIndex(isCommitted);
   server.commitIndex = Math.max(commitIndex, index);
-  for (const { client, operation } of log.slice(commitIndex, index))
+  for (const { client, operation } of log.slice(commitIndex, index)) {
     server.effects.push(send(client, { kind: 'ClientReply', operation }));
+  }
 }

@@ -106,8 +106,9 @@ export function requestResponse(options: RequestResponseOptions): RequestRespons
     client: NodeId,
     { operation, attempt, amount, key }: PayMessage,
   ): Reaction => {
-    if (key !== null && key <= (durable.deleted ?? -1))
+    if (key !== null && key <= (durable.deleted ?? -1)) {
       return { durable, volatile, effects: [send(client, { kind: 'tooOld', operation, attempt })] };
+    }
     const isKnown =
       key !== null && (durable.keys.includes(key) || volatile.unanswered.some((served) => served.key === key));
     const durableAfter: RequestResponseDurable = {
@@ -177,8 +178,9 @@ export function requestResponse(options: RequestResponseOptions): RequestRespons
     newDisk: () => ({ charges: [], keys: [] }),
     boot: () => ({ volatile: { calling: null, unanswered: [] }, effects: [] }),
     step: (durable, volatile, event) => {
-      if (event.kind === 'request')
+      if (event.kind === 'request') {
         return call(durable, volatile, { operation: event.operation, attempt: 1, amount: event.request });
+      }
       if (event.kind === 'timer') return { retry, finish, cleanUp, reload }[event.timer](durable, volatile);
       const { from, message } = event;
       return message.kind === 'pay'

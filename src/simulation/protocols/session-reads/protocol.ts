@@ -107,8 +107,9 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
     volatile: SessionReadsVolatile,
     message: SessionReadsMessage,
   ): Reaction => {
-    if (message.kind !== 'answer' || volatile.open?.operation !== message.operation)
+    if (message.kind !== 'answer' || volatile.open?.operation !== message.operation) {
       return { durable, volatile, effects: [] };
+    }
     const { operation, response } = message;
     return {
       durable,
@@ -132,10 +133,12 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
     newDisk: () => ({ posts: [] }),
     boot: (_, { self }) => ({ volatile: idle, effects: self === leader ? [replicateTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
-      if (event.kind === 'request')
+      if (event.kind === 'request') {
         return ask(durable, { ...volatile, open: { operation: event.operation, request: event.request } });
-      if (event.kind === 'timer')
+      }
+      if (event.kind === 'timer') {
         return event.timer === 'replicate' ? replicate(durable, volatile) : ask(durable, volatile);
+      }
       return isReplica(self)
         ? receiveAtReplica(durable, volatile, event.from, event.message)
         : receiveAtUser(durable, volatile, event.message);

@@ -107,8 +107,9 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
     message: SplitLinkMessage,
     self: NodeId,
   ): Reaction => {
-    if (message.kind === 'copy')
+    if (message.kind === 'copy') {
       return { durable: isLater(message.held, held) ? message.held : held, volatile: { open }, effects: [] };
+    }
     if (message.kind === 'answer') {
       const { operation, response } = message;
       if (isClient(self)) return { durable: held, volatile: { open }, effects: [respond(operation, response)] };
@@ -149,8 +150,9 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
         return `${message.kind === 'ask' ? 'Ask' : 'Forward'}(${requestText(message.request)})`;
       },
       messageWords: (message) => {
-        if (message.kind === 'copy')
+        if (message.kind === 'copy') {
           return { brief: `copy of ${message.held.value}`, noun: `copy of ${message.held.value}` };
+        }
         if (message.kind === 'answer') {
           const answer = responseText(message.response);
           return { brief: message.response.kind === 'read' ? `has ${answer}` : answer, noun: `answer “${answer}”` };

@@ -114,8 +114,9 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
         case 'Decision':
           return durable.outcome === null ? decide(message.outcome) : unchanged;
         case 'Inquire': {
-          if (durable.outcome !== null)
+          if (durable.outcome !== null) {
             return { ...unchanged, effects: [send(from, { kind: 'Decision', outcome: durable.outcome })] };
+          }
           // A participant that has not voted yet may abort, and this frees the one that asks. A participant that has
           // voted yes is in doubt itself.
           if (self === coordinator || durable.isPrepared) return unchanged;

@@ -74,8 +74,9 @@ export function twoVersions(broken?: TwoVersionsBrokenRule): TwoVersions {
     message: TwoVersionsMessage,
   ): Reaction => {
     const { operation } = message;
-    if (message.kind === 'read')
+    if (message.kind === 'read') {
       return { durable, volatile, effects: [send(from, { kind: 'order', operation, ...durable })] };
+    }
     if (message.kind !== 'write') return { durable, volatile, effects: [] };
     const { revision, order } = message;
     return revision === durable.revision || broken === 'overwritesNewerOrders'
@@ -120,8 +121,9 @@ export function twoVersions(broken?: TwoVersionsBrokenRule): TwoVersions {
     newDisk: () => ({ revision: 1, order: { status: 'new' } }),
     boot: () => ({ volatile: { task: null }, effects: [] }),
     step: (durable, volatile, event, { self }) => {
-      if (event.kind === 'request')
+      if (event.kind === 'request') {
         return begin(durable, { task: { operation: event.operation, request: event.request } });
+      }
       if (event.kind === 'timer') return begin(durable, volatile);
       return self === database
         ? receiveAtDatabase(durable, volatile, event.from, event.message)

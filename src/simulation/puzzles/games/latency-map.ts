@@ -78,10 +78,11 @@ export function latencyMap({ choosesRead }: { readonly choosesRead: boolean }): 
     key: ({ leader, followers, write, read }) => `${leader} ${followers.join()} ${write} ${read}`,
     moves: ({ leader, followers, write, read }) => {
       if (leader === null) return all.map((site) => ({ kind: 'lead', site }));
-      if (followers.length < REPLICAS - 1)
+      if (followers.length < REPLICAS - 1) {
         return all
           .filter((site) => site !== leader && !followers.includes(site))
           .map((site) => ({ kind: 'place', site }));
+      }
       if (write === null) return counts.map((replicas) => ({ kind: 'write', replicas }));
       if (read === null && choosesRead) return counts.map((replicas) => ({ kind: 'read', replicas }));
       return [];

@@ -135,8 +135,9 @@ function resultOf(
       return `${leader} appends an entry of term ${term} to its own log, because it believes that it leads that term`;
     case 'replicate': {
       const follower = name(step.follower);
-      if (!lacksEntry(before, step.leader, step.follower))
+      if (!lacksEntry(before, step.leader, step.follower)) {
         return `${follower} moves on to term ${term}, because it hears from ${leader}, the leader of that term`;
+      }
       const [earlier, now] = [before.logs[step.follower] ?? '', after.logs[step.follower] ?? ''];
       const entry = `${leader}’s entry of term ${now.at(-1)}`;
       return now.startsWith(earlier)
@@ -145,8 +146,9 @@ function resultOf(
     }
     case 'commit': {
       const declares = `${leader} declares its log committed`;
-      if (after.disagreed && !before.disagreed)
+      if (after.disagreed && !before.disagreed) {
         return `${declares}, although another leader has committed a different one`;
+      }
       const last = Number(after.committed.at(-1));
       const upTo = `${leader} commits up to the entry in position ${after.committed.length}, because a majority has it`;
       return last === term

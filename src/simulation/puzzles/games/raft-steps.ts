@@ -113,8 +113,9 @@ export function raftSteps({
       const steps: RaftStep[] = [];
       for (const leader of all) {
         for (const voters of quorums) {
-          if (voters.includes(leader) && nextTerm(state, voters) <= maxTerm && canWin(state, leader, voters))
+          if (voters.includes(leader) && nextTerm(state, voters) <= maxTerm && canWin(state, leader, voters)) {
             steps.push({ action: 'elect', leader, voters });
+          }
         }
         if (!state.leads[leader]) continue;
         const log = state.logs[leader] ?? '';
@@ -122,8 +123,9 @@ export function raftSteps({
         if (log.length < entries) steps.push({ action: 'append', leader });
         for (const follower of all) {
           const isBehind = (state.terms[follower] ?? 0) < term || lacksEntry(state, leader, follower);
-          if (follower !== leader && isBehind && (state.terms[follower] ?? 0) <= term)
+          if (follower !== leader && isBehind && (state.terms[follower] ?? 0) <= term) {
             steps.push({ action: 'replicate', leader, follower });
+          }
         }
         const said = committable(state, leader);
         if (!state.committed.startsWith(said)) steps.push({ action: 'commit', leader });

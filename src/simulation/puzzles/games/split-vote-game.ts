@@ -117,8 +117,9 @@ function sentenceOf(step: SplitVoteStep): string {
 }
 
 function resultOf(step: SplitVoteStep, { servers }: SplitVote): string | null {
-  if (step.kind === 'fire')
+  if (step.kind === 'fire') {
     return `${nodeLetter(step.server)}’s timer runs out, so it stands for election in term ${servers[step.server]?.term} and gives its vote to itself`;
+  }
   if (step.kind !== 'deliver') return null;
   const { kind, term } = step.message;
   const [sender, receiver] = [nodeLetter(step.message.from), nodeLetter(step.message.to)];
@@ -141,8 +142,9 @@ function handleOf(step: SplitVoteStep): Handle {
 
 function forbiddenIn({ timeouts, terms }: SplitVoteOptions, state: SplitVote): readonly ForbiddenMove[] {
   const refused = (step: SplitVoteStep, rule: string): ForbiddenMove => ({ handle: handleOf(step), rule });
-  if (leaderOf(state) >= 0)
+  if (leaderOf(state) >= 0) {
     return state.messages.map((message) => refused({ kind: 'deliver', message }, 'The run ends once somebody leads.'));
+  }
   return state.servers.flatMap(({ term, waited }, server) => {
     const least = timeouts[server]?.[0] ?? 0;
     if (term >= terms) return refused({ kind: 'fire', server }, `This round ends with term ${terms}.`);

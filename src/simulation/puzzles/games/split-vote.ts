@@ -137,12 +137,13 @@ export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions):
     },
     apply: (state, step) => {
       if (step.kind === 'fire') return settled(stood(state, step.server));
-      if (step.kind === 'wait')
+      if (step.kind === 'wait') {
         return {
           ...state,
           servers: state.servers.map((server) => ({ ...server, waited: server.waited + step.ticks })),
           messages: state.messages.map((message) => ({ ...message, age: message.age + step.ticks })),
         };
+      }
       const rest = { ...state, messages: state.messages.filter((each) => keyOf(each) !== keyOf(step.message)) };
       return step.kind === 'drop' ? { ...rest, losses: rest.losses - 1 } : settled(delivered(rest, step.message));
     },

@@ -60,8 +60,9 @@ export function eventsOf<P extends AnyProtocol, Op>(
 ): RecordedEvent<Op>[] {
   const asked: RequestOf<P>[] = [];
   return history.map((event) => {
-    if (event.kind === 'returned')
+    if (event.kind === 'returned') {
       return { process: event.node, ...toAnswer(asked[event.operation] as RequestOf<P>, event.response) };
+    }
     asked[event.operation] = event.request;
     return { process: event.node, kind: 'invoke', op: toOp(event.request) };
   });

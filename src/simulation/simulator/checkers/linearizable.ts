@@ -61,8 +61,9 @@ export function linearizable<State, Op>(
   let returnsLeft = operations.filter(({ returnedAt }) => returnedAt !== null).length;
   while (entry && returnsLeft > 0) {
     if (entry.isReturn) {
-      if (!longest || isLonger(entry.operation, calls.length, longest))
+      if (!longest || isLonger(entry.operation, calls.length, longest)) {
         longest = { prefix: order(), state, cannotPlace: entry.operation };
+      }
       // An operation that only reads can come as early as it fits. If that leads nowhere, a later place does not either.
       let last;
       do {
@@ -114,8 +115,9 @@ function createCache() {
     add: (hash: number, linearized: bigint, state: unknown): boolean => {
       const content = typeof state === 'object' || typeof state === 'string' ? JSON.stringify(state) : state;
       const next = byHash.get(hash);
-      for (let known = next; known; known = known.next)
+      for (let known = next; known; known = known.next) {
         if (known.content === content && known.linearized === linearized) return false;
+      }
       byHash.set(hash, { linearized, content, next });
       size++;
       return true;

@@ -75,10 +75,12 @@ export function sessionViolations(events: readonly SessionEvent[]): SessionViola
     } else ownWrites.push({ write: event.id, event: at });
     for (const [write, position] of positions) {
       const isLate = (required: RequiredWrite): boolean => (positions.get(required.write) ?? Infinity) > position;
-      for (const required of requirements.get(write)?.fromWrites ?? [])
+      for (const required of requirements.get(write)?.fromWrites ?? []) {
         if (isLate(required)) report('monotonicWrites', at, required);
-      for (const required of requirements.get(write)?.fromReads ?? [])
+      }
+      for (const required of requirements.get(write)?.fromReads ?? []) {
         if (isLate(required)) report('writesFollowReads', at, required);
+      }
     }
   });
   return [...found.values()];

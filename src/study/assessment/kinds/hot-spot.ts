@@ -29,8 +29,9 @@ export const hotSpotForAuthors: ForAuthors<ItemOf<'hot-spot'>, OneChosen> = {
 };
 
 function happensAt(event: RunEvent, node: string, time: number): boolean {
-  if (event.kind === 'message')
+  if (event.kind === 'message') {
     return (event.from === node && event.at === time) || (event.to === node && event.arrives === time);
+  }
   const isHere = event.kind === 'cut' ? event.between.includes(node) : event.node === node;
   return isHere && ('until' in event ? event.at <= time && time <= event.until : event.at === time);
 }

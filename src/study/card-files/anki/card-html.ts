@@ -56,8 +56,9 @@ function filled({ field, filters }: Replacement, { values, gap }: Filling, isFro
   return filters.reduce(
     (html, filter) => {
       if (filter === 'cloze') return gap === undefined || clozeNumbers(html).includes(gap) ? html : '';
-      if (filter === 'text')
+      if (filter === 'text') {
         return html.replaceAll(/<!--[^]*?(?:-->|$)|<(style|script)\b[^]*?(?:<\/\1>|$)|<[^<>]*>/gi, '');
+      }
       if (filter.startsWith('tts ')) return html.trim() && `[sound:${SPOKEN_TEXT}]`;
       if (filter === 'cloze-only') return onlyGaps(parseClozes(html), gap, isFront);
       const ruby = rubyForms.get(filter);

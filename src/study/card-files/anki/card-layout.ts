@@ -131,8 +131,9 @@ function withoutFront(back: readonly Leaf[], question: readonly Leaf[]): Readonl
     leaves.slice(end + 1).flatMap((leaf) => (isFrontSide(leaf.field) ? [] : [[leaf, leaf.pieces] as const])),
   );
   const last = leaves[end];
-  if (last?.field && end !== from)
+  if (last?.field && end !== from) {
     dropRepeatedWords(rest, question.slice(question.findLastIndex((leaf) => nameOf(leaf) === nameOf(last)) + 1));
+  }
   return rest;
 }
 
@@ -140,8 +141,14 @@ function withoutFront(back: readonly Leaf[], question: readonly Leaf[]): Readonl
 function dropRepeatedWords(rest: Map<Leaf, readonly Piece[]>, ending: readonly Leaf[]): void {
   for (const [at, leaf] of [...rest.keys()].entries()) {
     const [[text], repeated] = [leaf.pieces, ending[at]?.pieces[0]];
-    if (leaf.field || typeof text !== 'string' || typeof repeated !== 'string' || !text.startsWith(repeated.trimEnd()))
+    if (
+      leaf.field ||
+      typeof text !== 'string' ||
+      typeof repeated !== 'string' ||
+      !text.startsWith(repeated.trimEnd())
+    ) {
       return;
+    }
     if (text !== repeated) return void rest.set(leaf, [text.slice(repeated.trimEnd().length), ...leaf.pieces.slice(1)]);
     rest.delete(leaf);
   }

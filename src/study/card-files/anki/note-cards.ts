@@ -69,10 +69,11 @@ export async function cardsOfNote(note: Note, number: number, reading: NoteReadi
     remarks.push(...foldRemarks(own, text.folds, text.backHtml, whole, cardText));
   }
   const [first] = cards;
-  if (first)
+  if (first) {
     remarks.push(
       ...unshownFields(note, type, texts).map((detail) => ({ row: first.row, kind: 'field', detail }) as const),
     );
+  }
   return { cards, remarks };
 }
 

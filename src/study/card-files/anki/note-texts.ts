@@ -96,12 +96,13 @@ export function textsOfNote(note: Note, type: NoteType, { deckNames }: Collectio
   const [first] = note.cards;
   if (first === undefined) return [];
   const identityOf = ({ ord }: AnkiCard): string => (ord === 0 ? note.guid : `${note.guid}\n${ord}`);
-  if (!type.isCloze)
+  if (!type.isCloze) {
     return note.cards.map((card) => ({
       ...htmlOf(card),
       identity: identityOf(card),
       cards: new Map([['front', card]]),
     }));
+  }
   const byGap = (cards: readonly AnkiCard[]): NoteText['cards'] => new Map(cards.map((card) => [gapOf(card), card]));
   const [front = [], back = []] = templates[0] ?? [];
   const conditions = new Set(gapsWithConditions([...front, ...back]));
@@ -130,8 +131,9 @@ function groupsOfGaps(
   conditions: ReadonlySet<number>,
 ): readonly (readonly [AnkiCard, ...AnkiCard[]])[] {
   const fieldsByGap = new Map<number, string>();
-  for (const [at, field] of fields.entries())
+  for (const [at, field] of fields.entries()) {
     for (const gap of clozeNumbers(field)) fieldsByGap.set(gap, `${fieldsByGap.get(gap) ?? ''} ${at}`);
+  }
   const groups = new Map<string, [AnkiCard, ...AnkiCard[]]>();
   for (const card of cards) {
     const gap = gapOf(card);

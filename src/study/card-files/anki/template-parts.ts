@@ -46,8 +46,9 @@ export function templateParts(pieces: readonly Piece[], outer: Styling): Templat
     return leaf;
   };
   const visit = (node: HtmlNode, around?: Cover): readonly Part[] => {
-    if (typeof node === 'string')
+    if (typeof node === 'string') {
       return piecesIn(escaped(node)).flatMap((piece) => (piece === '' ? [] : leafOf([piece], around)));
+    }
     const hasField = (): boolean => textIn(node).includes(SIGN);
     if (/^(?:script|style|head|title|rp)$/.test(node.name) || (node.name === 'button' && !hasField())) return [];
     path.push(keysOf(node));

@@ -87,9 +87,11 @@ function* candidatesIn(
     (value, at) => typeof value === 'string' && TITLE_KEY.test(container.keys?.[at] ?? ''),
   );
   const ownTitles = typeof declared === 'string' ? [...titles, declared] : titles;
-  for (const [at, value] of container.values.entries())
-    if (isContainer(value) && (container.keys || value.values.some(isContainer)))
+  for (const [at, value] of container.values.entries()) {
+    if (isContainer(value) && (container.keys || value.values.some(isContainer))) {
       yield* candidatesIn(value, container.keys?.[at] ?? '', ownDeck, ownTitles, depth + 1);
+    }
+  }
 }
 
 const hasSides = (fields: readonly Field[]): boolean => fields.length > 1 || fields.some(([, text]) => hasGap(text));

@@ -37,10 +37,11 @@ export async function readJsonTable(
     const row = { number: at + 1, line: isContainer(item) ? item.line : list.line };
     const texts = fields.map(([, cell]) => cell);
     if (filledCells(texts).length === 0) continue;
-    if (!isContainer(item) || hasKeys !== (item.keys !== null))
+    if (!isContainer(item) || hasKeys !== (item.keys !== null)) {
       remarks.push({ row: { ...row, cells: texts }, kind: 'notCard' });
-    else
+    } else {
       all.push({ ...row, cells: cellsOf(hasDecks ? withDeck(fields, list) : fields, names), quiz: quizItemOf(item) });
+    }
   }
   const source = { all, remarks, headers: readHeaders([]), separator: '', separators: [], isMarkdown: false };
   const rows = hasKeys ? { ...source, keys: names } : { ...source, all: all.map((row) => padded(row, names.length)) };

@@ -17,19 +17,23 @@ export function rowOf(blocks: readonly Block[], file: string): Row {
 export function* remarksOnFile(name: string, file: OpenFile, drafts: readonly Draft[]): Generator<Remark> {
   const { blocks, comments, openMarks } = file;
   const rowAt = (number: number, text: string): Row => ({ number, line: number - 1, cells: [text], file: name });
-  for (const { number, text, mark } of openMarks)
+  for (const { number, text, mark } of openMarks) {
     yield { row: rowAt(number, text), ...(mark === '```' ? { kind: 'openCode' } : { kind: 'openMark', detail: mark }) };
+  }
   if (drafts.length === 0) return yield { row: rowAt(0, ''), kind: 'unknownFile' };
-  for (const { blocks: own, doubtfulLines = [] } of drafts)
-    for (const line of doubtfulLines)
+  for (const { blocks: own, doubtfulLines = [] } of drafts) {
+    for (const line of doubtfulLines) {
       yield { row: rowOf([line], name), kind: line === own[0] ? 'readAsQuestion' : 'readAsAnswer' };
+    }
+  }
   const used = new Set(drafts.flatMap((draft) => draft.blocks).map(({ number }) => number));
   const isLoose = (block: Block | undefined): boolean =>
     block !== undefined && !used.has(block.number) && isProse(block);
   const begins = (block: Block, at: number): boolean =>
     !isLoose(block) || !isLoose(blocks[at - 1]) || (isApart(block) && blocks[at - 1]?.level === 0);
-  for (const passage of partsOf(blocks, begins))
+  for (const passage of partsOf(blocks, begins)) {
     if (isLoose(passage[0])) yield { row: rowOf(passage, name), kind: 'noCard' };
+  }
   for (const [number, texts] of comments) {
     const detail = used.has(number) ? '' : texts.filter(saysSomething).join(' ').trim().slice(0, 300);
     if (detail !== '') yield { row: rowAt(Math.max(1, number), ''), kind: 'aside', detail };

@@ -20,8 +20,9 @@ export function labelledCards(blocks: readonly Block[]): readonly Draft[] {
     for (const block of part) {
       const isLabel = isAnswerLabel(block);
       const isCloze = hasClozes && isLetterC(block) && (isApart(block) || hasBrackets(block));
-      if (open?.[0] && !isLabel && (isAnswering || !hasAnswer) && (isCloze || endsCard(block, open[0])))
+      if (open?.[0] && !isLabel && (isAnswering || !hasAnswer) && (isCloze || endsCard(block, open[0]))) {
         open = undefined;
+      }
       isAnswering ||= isLabel;
       open?.push(block);
     }

@@ -75,8 +75,9 @@ function readLeaf(tokens: readonly Token[], at: number): (Pick<Leaf, 'kind'> & P
 
 function cellsFrom(tokens: readonly Token[], start: number): readonly string[] {
   const cells: string[] = [];
-  for (let at = start; at < tokens.length && tokens[at]?.type !== 'tr_close'; at++)
+  for (let at = start; at < tokens.length && tokens[at]?.type !== 'tr_close'; at++) {
     if (tokens[at]?.type === 'inline') cells.push(tokens[at]?.content ?? '');
+  }
   return cells;
 }
 

@@ -71,8 +71,9 @@ function backslashesIn(bare: string): ReadonlySet<number> {
   for (const { 0: word, index } of bare.matchAll(/\S+/g)) {
     if (!/\\[a-z\d]/i.test(word.replaceAll(/\\[^a-z\d]/gi, ''))) continue;
     // A bar keeps its backslash, because it may stand in a table.
-    for (const { 0: signs, index: at } of word.matchAll(/\\+[!-/:-@[\]-`{}~]?/g))
+    for (const { 0: signs, index: at } of word.matchAll(/\\+[!-/:-@[\]-`{}~]?/g)) {
       if (signs.length > 1) for (let offset = 0; offset < signs.length; offset++) places.add(index + at + offset);
+    }
   }
   return places;
 }
@@ -118,12 +119,14 @@ function isEmphasis(bare: string, opener: Run, closer: Run): boolean {
   const end = closer.index + closer.signs.length;
   const [before, after] = [bare.slice(Math.max(0, opener.index - 2), opener.index), bare.slice(end, end + 2)];
   const [opensInWord, closesInWord] = [endsTerm(before.at(-1)), isOfWord(after[0])];
-  if (opener.signs === '__' && /^\w+$/.test(inside))
+  if (opener.signs === '__' && /^\w+$/.test(inside)) {
     return !RESERVED_NAME.test(inside) && !/\w\.$/.test(before) && !/^(?:\(|\.\w)/.test(after);
+  }
   // Word lists set a part of a word in bold type.
   if (isSyllable(inside) && opener.signs === '**' && closer.signs === '**') return true;
-  if (opener.signs.length > 1 && closer.signs.length > 1)
+  if (opener.signs.length > 1 && closer.signs.length > 1) {
     return !(opensInWord && (closesInWord || after[0] === '(')) && !(before.endsWith('/') && inside.startsWith('/'));
+  }
   if (opensInWord) return isSyllable(inside) && !closesInWord;
   if (closesInWord) return isSyllable(inside) && !/\S$/.test(before);
   return !isPattern(before, inside, after);

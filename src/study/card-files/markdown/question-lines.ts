@@ -11,8 +11,9 @@ const BOLD_LINE = /^(?<sign>\*\*|__)(?<title>(?:(?!\k<sign>).){1,2000})\k<sign>(
 export function titleOf({ words }: Block): readonly [question: string, rest: string] {
   const { title, rest = '' } = BOLD_LINE.exec(words)?.groups ?? {};
   const after = rest.replace(/^\s*(?:<br ?\/?>|\\$|[-–—:](?= |$))?\s*/, '');
-  if (title === undefined || (after !== '' && !isQuestion(title)))
+  if (title === undefined || (after !== '' && !isQuestion(title))) {
     return [words.replace(/ *(?:\\|<br ?\/?>)$/, ''), ''];
+  }
   return [title.replace(/^\d{1,4}\\?[.)] +/, '').trim(), after];
 }
 

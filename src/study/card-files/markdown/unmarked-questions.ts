@@ -99,9 +99,11 @@ function amongTurns(turns: readonly Passage[], marked: Marked): readonly Unmarke
   let sinceQuestion: Passage[] = [];
   const endCard = (): void => {
     const takesTurns = sinceQuestion.length % 2 === 0;
-    for (const [at, [first, second]] of sinceQuestion.entries())
-      if (takesTurns && at > 0 && at % 2 === 0 && !second && mayAsk(first) && !first.words.endsWith(':'))
+    for (const [at, [first, second]] of sinceQuestion.entries()) {
+      if (takesTurns && at > 0 && at % 2 === 0 && !second && mayAsk(first) && !first.words.endsWith(':')) {
         found.push({ blocks: [first], confidence: 'unlikely' });
+      }
+    }
   };
   for (const [at, turn] of turns.entries()) {
     const [[first], next] = [turn, turns[at + 1]];

@@ -52,8 +52,9 @@ function optionsIn(list: JsonValue): readonly Option[] {
   const { keys, values } = list;
   const [texts, labels] = [valueAt(list, 'text'), textsIn(valueAt(list, 'label') ?? '')];
   if (isContainer(texts)) return texts.values.map((text, at) => optionOf(text, labels[at] || undefined));
-  if (keys && values.every(isBoolean) && !keys.every(optionLabelOf))
+  if (keys && values.every(isBoolean) && !keys.every(optionLabelOf)) {
     return keys.map((text, at) => ({ text, isCorrect: values[at] === 'true' }));
+  }
   return values.map((value, at) => optionOf(value, keys?.[at]));
 }
 
@@ -61,10 +62,11 @@ function optionOf(value: JsonValue, label?: string): Option {
   if (!isContainer(value)) return { text: value.replaceAll(/\r\n?/g, '\n').replaceAll('\0', '').trim(), label };
   const names = value.keys?.map(compactName) ?? [];
   const texts = value.values.map((each) => optionOf(textsIn(each).join(', ')).text);
-  if (!value.keys)
+  if (!value.keys) {
     return isBoolean(texts[1])
       ? { text: texts[0] ?? '', label, isCorrect: texts[1] === 'true' }
       : { text: texts.join(', '), label };
+  }
   const named = (pattern: RegExp, but = -1): number => names.findIndex((name, at) => at !== but && pattern.test(name));
   const flag = named(/^(?:is)?(?:correct[ao]?|right|true|richtig)(?:answer|option|choice)?$|^isanswer$/);
   const textNames = [/text$|^(?:content|body|title)$/, /^(?:answer|option|choice)$/, /^(?:value|label)$/, /^(?!id$)/];
@@ -84,8 +86,9 @@ function optionOf(value: JsonValue, label?: string): Option {
 
 /** A key may also be one flag for each option, or a copy of the correct option. */
 function keyIn(value: JsonValue, options: readonly Option[]): readonly string[] {
-  if (isContainer(value) && value.values.length > 1 && value.values.every(isBoolean))
+  if (isContainer(value) && value.values.length > 1 && value.values.every(isBoolean)) {
     return value.values.flatMap((flag, at) => (flag === 'true' ? (value.keys?.[at] ?? options[at]?.text ?? []) : []));
+  }
   const parts = isContainer(value) && !value.keys ? value.values : [value];
   return parts.map((part) => optionOf(part).text).filter(Boolean);
 }

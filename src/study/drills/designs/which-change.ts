@@ -71,8 +71,9 @@ const runAgainst = (subject: DrillSubject, setUp: DrillSetUp, { threats }: Deman
 function casesOf(subject: DrillSubject, setUp: DrillSetUp, demand: Demand): readonly ChangeCase[] {
   const isMet = (one: DrillSetUp) => runAgainst(subject, one, demand) === undefined;
   return pairsAmong(proposalsFor(subject, setUp, demand)).flatMap((changes): ChangeCase[] => {
-    if (![setUp, ...changes.map(({ after }) => after)].every((one) => isClearCase(subject, one, demand.threats)))
+    if (![setUp, ...changes.map(({ after }) => after)].every((one) => isClearCase(subject, one, demand.threats))) {
       return [];
+    }
     const drawn = { setUp, demand, changes, pair: [changes[0].id, changes[1].id] as const };
     if (isMet(setUp)) return [{ ...drawn, right: null }];
     const [helping, other] = changes.filter(({ after }) => isMet(after));

@@ -90,13 +90,14 @@ function answersOf(delivery: Delivery): Answers {
     [...log, ...entries],
     'A follower doesn’t just add entries to the end of its log, because each entry has a fixed index.',
   );
-  if (reason)
+  if (reason) {
     return [
       holds('unchanged', log, 'A rejected message leaves the log unchanged.'),
       holds('skips-the-check', taken, `This assumes that A accepts the message, but ${reason}.`),
       holds('deletes-on-rejection', before, 'A only deletes entries when it accepts a message that replaces them.'),
       appended,
     ];
+  }
   return [
     holds('replaced', taken, `A keeps its log up to entry ${prevLogIndex} and takes the rest from the leader.`),
     holds(

@@ -79,8 +79,9 @@ const arrived = (attempts: readonly Attempt[]) => attempts.filter(({ lost }) => 
 
 function charged(attempts: readonly Attempt[], keyHours = KEY_HOURS): readonly Attempt[] {
   const charges: Attempt[] = [];
-  for (const attempt of attempts)
+  for (const attempt of attempts) {
     if (!charges.some(({ key, hour }) => key === attempt.key && attempt.hour - hour < keyHours)) charges.push(attempt);
+  }
   return charges;
 }
 

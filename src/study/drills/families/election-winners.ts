@@ -75,8 +75,9 @@ function whyOf(log: Log, logs: readonly Log[]): string {
   const names = (fits: (voter: Log) => boolean) =>
     logs.flatMap((voter, server) => (voter !== log && fits(voter) ? [serverName(server)] : []));
   const voters = names((voter) => lead(log, voter) >= 0);
-  if (voters.length + 1 >= MAJORITY)
+  if (voters.length + 1 >= MAJORITY) {
     return `${listed(voters)} aren’t ahead of it, so it can get ${voters.length + 1} votes, including its own.`;
+  }
   const [shorter] = names((voter) => lead(voter, log) > 0 && voter.length < log.length);
   const trap = shorter ? `Its log is longer than ${shorter}’s, but ends with an older term. ` : '';
   return `${trap}It’s behind ${listed(names((voter) => lead(voter, log) > 0))}, so it gets at most ${voters.length + 1} of the 3 votes it needs.`;

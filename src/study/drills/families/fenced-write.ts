@@ -83,10 +83,12 @@ const misjudged = (steps: readonly LockEvent[], accepts: readonly boolean[]) =>
 
 function whyOf(steps: readonly LockEvent[], write: LockEvent): string {
   const { name, token } = highestBefore(steps, write);
-  if (write.token < token)
+  if (write.token < token) {
     return `${write.name} is too late, because the storage service remembers token ${token} from ${name === 'Read' ? 'the read' : 'an earlier write'}.`;
-  if (before(steps, write).some((step) => step.token > write.token))
+  }
+  if (before(steps, write).some((step) => step.token > write.token)) {
     return `${write.name} gets through even though the lock has a new holder, because the storage service hasn’t heard from that holder yet.`;
+  }
   return write.token === token
     ? `${write.name} gets through, because a holder can use its token more than once.`
     : `${write.name} gets through, because its token is higher than any the storage service has seen.`;

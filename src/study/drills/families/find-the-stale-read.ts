@@ -78,8 +78,9 @@ const mayMiss = (store: Store) => store.readQuorum <= lacking(store);
 function whyOf(store: Store): string {
   const { machines, readQuorum } = store;
   const count = `${lacking(store)} of the ${machines} replicas can be missing the write`;
-  if (!mayMiss(store))
+  if (!mayMiss(store)) {
     return `${freshReadOpening(store)} ${count}, so at least one of the ${readQuorum} responses includes it.`;
+  }
   return `${staleReadOpening(store)}: ${count}, and the read waits for just ${readQuorum}.`;
 }
 

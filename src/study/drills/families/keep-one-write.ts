@@ -128,10 +128,12 @@ function whyByVersion(banner: Banner, write: Write, at: number): string {
 function whyByStamp(banner: Banner, write: Write): string {
   const winner = survivor(banner);
   if (write === winner) return `Its timestamp, ${stampText(banner, write)}, is the highest.`;
-  if (winner.received === write.colour)
+  if (winner.received === write.colour) {
     return `${winner.colour}’s server had seen this write, so it chose a higher timestamp regardless of its clock.`;
-  if (write.second < winner.second)
+  }
+  if (write.second < winner.second) {
     return `Being first doesn’t protect a write, and ${winner.colour} has a higher timestamp.`;
+  }
   return `It was written after ${winner.colour}, but ${banner.rule === 'hybrid' ? 'its server hadn’t seen that write and assigned a lower timestamp' : 'the store only compares timestamps, and this one is lower'}.`;
 }
 

@@ -97,8 +97,9 @@ const overlapping = (writes: readonly Operation[], read: Operation) =>
   writes.filter(({ at, until }) => at < read.until && read.at < until);
 
 function whyOf(writes: readonly Operation[], read: Operation): string {
-  if (isStale(writes, read))
+  if (isStale(writes, read)) {
     return `This read is stale: on a single copy, ${read.value} would have been overwritten before the read started.`;
+  }
   const [write] = overlapping(writes, read);
   if (!write) return `It returns ${read.value}, the last value written before the read.`;
   return read.value < write.value

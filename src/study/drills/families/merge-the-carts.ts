@@ -78,12 +78,13 @@ function drawSteps(random: Random, level: Level, products: readonly string[]): r
   ];
   if (level < 3 && random() < 0.25) steps.reverse();
   if (level > 1) steps.splice(1, 0, { who: oneOf(random, people), kind: level === 2 ? 'sync' : 'send' });
-  while (steps.length < Math.max(4, level + 2))
+  while (steps.length < Math.max(4, level + 2)) {
     steps.splice(between(random, 0, steps.length), 0, {
       who: oneOf(random, people),
       kind: oneOf(random, ['add', 'remove', 'remove'] as const),
       product: oneOf(random, products),
     });
+  }
   return steps;
 }
 
@@ -128,10 +129,11 @@ function fateOf(steps: readonly CartChange[], product: string): string {
 }
 
 function mistakeAbout(steps: readonly CartChange[], product: string): string {
-  if (!stays(steps, product))
+  if (!stays(steps, product)) {
     return stepsThat(steps, 'add', product).length > 0
       ? `Adding ${product} doesn’t override a removal that had seen that addition.`
       : `The removal of ${product} is recorded, so a merge doesn’t bring it back.`;
+  }
   if (survivingTag(steps, product) === FIRST_TAG) return `Nobody removed the ${product}.`;
   return steps.findLast((step) => step.product === product)?.kind === 'remove'
     ? `The removal of ${product} came last, but it only covers the tags its replica had seen.`

@@ -79,7 +79,7 @@ function drawCounter(random: Random, level: Level): Counter {
     own.map((count, entry) => count - (entry === copy ? 0 : between(random, 1, Math.min(4, count - 1)))),
   );
   if (level === 1) return { copies, merges: [bToA] };
-  if (level === 2)
+  if (level === 2) {
     return {
       copies,
       merges: oneOf(random, [
@@ -89,6 +89,7 @@ function drawCounter(random: Random, level: Level): Counter {
         [bToA, cToA],
       ]),
     };
+  }
   // No copy has sold more than it believed to be in stock.
   return { copies, merges: [bToA], stock: Math.max(sum(own) + between(random, -4, 3), ...copies.map(sum)) };
 }

@@ -104,8 +104,9 @@ function drawChat(random: Random, level: Level): Chat {
     events.push({ server: sender, verb: 'sends', name }, { server: receiver, verb: 'gets', name });
     sender = (sender + 1) % size;
   }
-  for (const name of level === 1 ? ['p', 'q'] : ['p'])
+  for (const name of level === 1 ? ['p', 'q'] : ['p']) {
     events.splice(between(random, 0, events.length), 0, { server: between(random, 0, size - 1), verb: 'saves', name });
+  }
   const counts = [0, 1, 2].slice(0, size).map(() => between(random, 0, 8));
   const arrivals = events.filter(({ verb }) => verb === 'gets').slice(-2);
   const others = shuffled(

@@ -83,8 +83,9 @@ const newestOf = ({ reports }: Attempt): Proposal | undefined =>
   reports.filter((report) => report !== null).toSorted((one, other) => other.ballot - one.ballot)[0];
 
 function whyOf(attempt: Attempt, value: string): string {
-  if (!hasMajority(attempt))
+  if (!hasMajority(attempt)) {
     return 'The acceptors that haven’t replied form a majority, so they might have chosen a different value.';
+  }
   const newest = newestOf(attempt);
   if (value === newest?.value) return `For all the proposer knows, ${value} was chosen at ballot ${newest.ballot}.`;
   const count = attempt.reports.filter((report) => report?.value === value).length;

@@ -87,24 +87,28 @@ function outcomeOf(cut: Cut): (typeof outcomes)[number] {
 }
 
 function whyError(cut: Cut): string {
-  if (outcomeOf(cut) === 'error')
+  if (outcomeOf(cut) === 'error') {
     return `${cut.readAt} doesn’t have a majority, because members that are cut off or have crashed still count towards the total.`;
+  }
   return cut.isLinearizable
     ? `A partition doesn’t stop a side that still has a majority, as ${cut.readAt} does.`
     : 'Any running member serves this kind of read from its local data, even without a majority.';
 }
 
 function whyPrice(cut: Cut, price: 'old' | 'new'): string {
-  if (outcomeOf(cut) === 'error')
+  if (outcomeOf(cut) === 'error') {
     return 'Without a majority, the member can’t check that its data is up to date, so it doesn’t return a price at all.';
-  if (!isStored(cut))
+  }
+  if (!isStored(cut)) {
     return price === 'old'
       ? 'The write didn’t reach a majority, so this price is still current.'
       : 'A write that hasn’t reached a majority doesn’t show up in any read.';
-  if (cut.writeAt === cut.readAt)
+  }
+  if (cut.writeAt === cut.readAt) {
     return price === 'old'
       ? 'Only the other side still has this price.'
       : 'The write took effect on this side, so the member has the new price.';
+  }
   return price === 'old'
     ? 'The member serves the read from its local data, which is stale.'
     : 'The write was acknowledged, but it can’t be replicated across the partition.';

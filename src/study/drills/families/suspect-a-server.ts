@@ -89,7 +89,7 @@ function answersOf(cluster: Cluster): Answers {
   const troubled = servers.filter(({ state }) => state !== 'running');
   const seesFaults =
     'This is based on each server’s actual state, but the detector only measures silence. It notices faults late, and even a running server’s heartbeats can be delayed.';
-  if (question === 'now')
+  if (question === 'now') {
     return [
       [
         'silent',
@@ -108,6 +108,7 @@ function answersOf(cluster: Cluster): Answers {
       ],
       ['sees-faults', namesOf(troubled), seesFaults],
     ];
+  }
   return [
     [
       'silent-but-alive',

@@ -43,10 +43,12 @@ export function unfitReason(body: EventBody): string | null {
     return value;
   });
   if (!isFinite) return `a number in ${body.kind} is not finite`;
-  if (body.kind === 'textsWritten' && !body.edits.every(hasFitNames))
+  if (body.kind === 'textsWritten' && !body.edits.every(hasFitNames)) {
     return `a name in ${body.kind} is empty or longer than ${LONGEST_NAME_CHARACTERS} characters`;
-  if (text.length > LONGEST_EVENT_CHARACTERS)
+  }
+  if (text.length > LONGEST_EVENT_CHARACTERS) {
     return `${body.kind} is longer than ${LONGEST_EVENT_CHARACTERS} characters`;
+  }
   return null;
 }
 

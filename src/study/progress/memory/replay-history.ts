@@ -23,8 +23,9 @@ export function replayHistory(
     row = advance('card', card, before, event, memory);
     const grade = gradeIn(event);
     // A grade for an earlier major revision leaves the row as it is.
-    if (grade && row !== before && row.memory && row.lastDay !== null)
+    if (grade && row !== before && row.memory && row.lastDay !== null) {
       history.push({ day: row.lastDay, grade, stability: row.memory.stability });
+    }
   }
   // `reps` counts only the grades since the last reset or major revision.
   return history.slice(history.length - Math.min(row?.reps ?? 0, MOST_GRADES));

@@ -11,8 +11,9 @@ export interface ReviewedDay {
 /** Oldest first, up to today. A retry doesn't count, because it comes just after reading the answer. */
 export function reviewHistory(rows: readonly CardRow[], today: StudyDay): readonly ReviewedDay[] {
   const counts = new Map<number, number>();
-  for (const { firstAnswers } of rows)
+  for (const { firstAnswers } of rows) {
     for (const answer of firstAnswers) counts.set(answer, (counts.get(answer) ?? 0) + 1);
+  }
   return Array.from({ length: HISTORY_DAYS }, (_, index) => {
     const day = today - HISTORY_DAYS + 1 + index;
     return { day, recalled: counts.get(firstAnswer(day, true)) ?? 0, missed: counts.get(firstAnswer(day, false)) ?? 0 };

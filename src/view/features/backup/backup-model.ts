@@ -179,10 +179,11 @@ export function createBackupModel({
           if (taken.ok && addedImages.length > 0) await images.remove(addedImages);
           return taken;
         });
-        if (!undone.ok)
+        if (!undone.ok) {
           return undone.error.kind === 'uploaded'
             ? bad(UPLOADED)
             : { ...bad(backupErrorWords(undone.error)), addedIds, addedImages };
+        }
         return good('Restore undone. Nothing else was changed.');
       });
     },

@@ -17,13 +17,14 @@ interface BackupOutcomeProps {
 /** Shows the progress of a restore, and then its outcome, with a button to undo it. */
 export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
   const { outcome, progress, addedIds, leftOut, isBusy } = model.state.value;
-  if (progress !== null)
+  if (progress !== null) {
     return (
       <div class="stack tight">
         <p>Restoring… Keep this page open until it’s done.</p>
         <Rail value={progress} label="Restore" />
       </div>
     );
+  }
   const actions = (addedIds.length > 0 || leftOut.length > 0) && (
     <div class="ways">
       {addedIds.length > 0 && (

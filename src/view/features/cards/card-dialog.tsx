@@ -47,8 +47,9 @@ export function CardDialog({ task, onClose }: CardDialogProps) {
       </Dialog>
     );
   }
-  if (task.kind !== 'edit')
+  if (task.kind !== 'edit') {
     return course && <OwnCardEditor start={startOf(task, course)} concepts={course.concepts} onClose={onClose} />;
+  }
   const { card, row } = task;
   if (!('text' in card)) return <RewordDialog card={card} row={row} onClose={onClose} />;
   return (

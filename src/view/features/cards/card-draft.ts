@@ -87,8 +87,9 @@ const MOST_HIDDEN_WORDS = 8;
 export function draftOfSelection(before: string, selected: string, after: string): CardText {
   const start = before.replace(/^[^]*[.?!]\s+/, '');
   const end = /[.?!]\s*$/.test(selected) ? '' : (/^[^]*?[.?!](?=\s|$)/.exec(after)?.[0] ?? after);
-  if (selected.trim().split(/\s+/).length > MOST_HIDDEN_WORDS || !/\p{L}/u.test(start + end))
+  if (selected.trim().split(/\s+/).length > MOST_HIDDEN_WORDS || !/\p{L}/u.test(start + end)) {
     return { ...emptyCardText, answer: selected.trim() };
+  }
   const prompt = withGap(start + selected + end, start.length, start.length + selected.length);
   return { ...emptyCardText, prompt: prompt.trim() };
 }
@@ -104,8 +105,9 @@ export function draftOfItem(item: Item, deck: Pick<Deck, 'cards' | 'concepts'>):
 }
 
 function answerOfItem(item: Item): string | undefined {
-  if ('options' in item)
+  if ('options' in item) {
     return item.options.flatMap(({ isRight, text, why }) => (isRight ? `${text}\n${why}` : [])).join('\n\n');
+  }
   if (item.kind === 'numeric') return `${item.answer} ${item.unit}\n${item.why}`;
   return undefined;
 }

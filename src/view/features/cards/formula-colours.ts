@@ -7,13 +7,15 @@ const [MOST_ON_LIGHT, LEAST_ON_DARK] = [0.14, 0.28];
 
 export function adaptColours(math: Element): void {
   // Temml draws a rule as a black space.
-  for (const rule of math.querySelectorAll('mspace[mathbackground]'))
+  for (const rule of math.querySelectorAll('mspace[mathbackground]')) {
     rule.setAttribute('mathbackground', 'currentColor');
+  }
   for (const part of [math, ...math.querySelectorAll('*')] as MathMLElement[]) {
     const fill = part.closest('[mathbackground]:not(mspace)')?.getAttribute('mathbackground');
     const colour = part.style?.color || part.getAttribute('mathcolor');
-    if (fill && !colour && part.hasAttribute('mathbackground'))
+    if (fill && !colour && part.hasAttribute('mathbackground')) {
       part.style.color = luminanceOf(rgbOf(fill)) > 0.18 ? 'black' : 'white';
+    }
     if (fill || !colour || colour === 'transparent') continue;
     const rgb = rgbOf(colour);
     const isInk = rgb.every((value) => value === 0) || rgb.every((value) => value === 255);

@@ -73,8 +73,9 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
 
   const hide = () => {
     const { selectionStart: from = 0, selectionEnd: to = 0 } = question.current ?? {};
-    if (draft.prompt.slice(from, to).trim() === '')
+    if (draft.prompt.slice(from, to).trim() === '') {
       return setAdvice('First select the words you want to hide in the question.');
+    }
     edit({ prompt: withGap(draft.prompt, from, to) });
     setAdvice(`“${draft.prompt.slice(from, to).trim()}” is hidden.`);
   };

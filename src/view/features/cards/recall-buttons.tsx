@@ -11,12 +11,13 @@ export function RecallButtons(actions: CardActions): VNode {
   const know = (): void => answer(true);
   // 2 is the second button here, and 3 is Good in a review.
   useShortcuts({ ...cardKeys(actions), ...(isShown && { 1: miss, 2: know, 3: know }) });
-  if (!isShown)
+  if (!isShown) {
     return (
       <Button variant="go" onClick={show}>
         Show answer
       </Button>
     );
+  }
   return (
     <>
       <Button onClick={miss}>

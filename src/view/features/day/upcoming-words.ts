@@ -6,8 +6,9 @@ import { formatReviewSize } from './step-words.ts';
 
 /** When the `upcomingReview` is, and how long it takes. Empty if there is none. */
 export function upcomingWords(collection: Collection, next: Collection | undefined): string {
-  if (!openReview(collection) && planOf(collection).laterMinutes > 0)
+  if (!openReview(collection) && planOf(collection).laterMinutes > 0) {
     return 'Your next review is today, after the next section.';
+  }
   const review = next && openReview(next);
   if (!next || !review) return '';
   const day = next === collection ? 'today' : `on ${dayWords(next.today)}`;

@@ -39,10 +39,12 @@ export function adviceWords(
   { isRight, confidence, countsAs }: Pick<Given, 'isRight' | 'confidence' | 'countsAs'>,
   comesBack: string | null,
 ): string {
-  if (countsAs)
+  if (countsAs) {
     return `This question was corrected after you answered it, so your score still counts it as ${countsAs}.`;
+  }
   if (isRight) return confidence === 'guess' ? 'That was a guess, so read why it’s correct.' : '';
-  if (confidence === 'sure')
+  if (confidence === 'sure') {
     return `You were sure, so this one is worth a closer look.${comesBack ? ` It comes back ${comesBack}.` : ''}`;
+  }
   return comesBack ? `It comes back ${comesBack}.` : '';
 }

@@ -36,8 +36,9 @@ export function useShownRows<List extends HTMLElement>(query: string, firstCount
   if (shown && shown.query !== query) setShown(undefined);
   useLayoutEffect(() => {
     navigation.setEntryState(SHOWN_ROWS, shown);
-    if (shown && firstAdded.current > 0)
+    if (shown && firstAdded.current > 0) {
       list.current?.children[firstAdded.current]?.querySelector<HTMLElement>('a, button, input')?.focus();
+    }
   }, [shown]);
   const count = shown?.query === query ? shown.count : firstCount;
   const showMore = (added: number): void => {

@@ -24,8 +24,9 @@ export async function saveReminder(
   const text = reminderCalendar({ day, hour, settings, at, device: summary.ok ? summary.value.device : 'quorum', url });
   device.downloadFile(FILE_NAME, 'text/calendar', text);
   // The download may have done nothing there, so the end of a review can still offer the reminder.
-  if (isInstalledOnIos())
+  if (isInstalledOnIos()) {
     return 'Add the reminder when it opens. If nothing opens, create a repeating event in Calendar.';
+  }
   dismiss('reminderDismissed');
   return `Saved as ${FILE_NAME}. Open it to add the reminder to your calendar.`;
 }

@@ -73,8 +73,9 @@ function Unsent({ sync, pairing }: { readonly sync: SyncService; readonly pairin
 
 function unsentWords(unsent: number | 'unknown', hasFailed: boolean): string {
   if (unsent === 'unknown') return 'Quorum can’t tell whether everything on this device has reached your storage.';
-  if (unsent > 0)
+  if (unsent > 0) {
     return `${answersAndChanges(unsent)} on this device ${unsent === 1 ? 'hasn’t' : 'haven’t'} reached your storage.`;
+  }
   return hasFailed
     ? 'Everything was sent, but the last sync failed, so Quorum can’t tell whether your storage still has it.'
     : 'Everything on this device has reached your storage.';

@@ -5,8 +5,9 @@ import type { FormDraft } from './use-form-draft.ts';
 
 /** Says that the form has opened with text that is not saved, or that the device cannot keep what is being typed. */
 export function DraftNotice<Value>({ draft }: { readonly draft: FormDraft<Value> }) {
-  if (!draft.isStored)
+  if (!draft.isStored) {
     return <Notice tone="bad">This device can’t save your draft, so it will be lost if you close the app.</Notice>;
+  }
   if (!draft.wasRestored) return null;
   return (
     <p class="quiet">

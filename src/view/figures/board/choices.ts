@@ -18,9 +18,11 @@ export const isOn = (handle: Handle, thing: Thing): boolean =>
 /** Every node and message asks this at every render, so it makes no list for each of the many moves. */
 export function choicesOn(moves: readonly BoardMove[], thing: Thing): readonly Choice[] {
   const choices: Choice[] = [];
-  for (const { index, handles } of moves)
-    for (const handle of handles)
+  for (const { index, handles } of moves) {
+    for (const handle of handles) {
       if (handle.on !== 'board' && isOn(handle, thing)) choices.push({ index, verb: handle.verb, kind: handle.kind });
+    }
+  }
   return choices;
 }
 

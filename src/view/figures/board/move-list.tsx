@@ -67,8 +67,9 @@ function useFocusInPlace(list: { readonly current: HTMLElement | null }, shown: 
   const firstKey = useRef(0);
   const element = list.current;
   // We look while rendering, because the button that is about to disappear still has the focus now.
-  if (element?.contains(document.activeElement))
+  if (element?.contains(document.activeElement)) {
     index.current = buttonsOf(element).indexOf(document.activeElement as HTMLElement);
+  }
   const last = shown.length - 1;
   // Messages come first and change all the time. Counted from the end, the other moves keep their elements.
   if (index.current < 0) firstKey.current = -last;

@@ -80,11 +80,12 @@ export function tagsOf(node: BoardNode, before: BoardNode | undefined, hides: Hi
     add(tag, isHiddenBy(hides, ROLE) && !node.isClient);
   }
   if (clock) add({ kind: 'clock', name: CLOCK, value: clock.text, isNew: clock.isNew }, isHiddenBy(hides, CLOCK));
-  for (const fact of facts)
+  for (const fact of facts) {
     add(
       { kind: 'fact', ...fact, isMarked: isMarked(factPhrase(fact), marks) },
       isHiddenBy(hides, fact.name, fact.heading ?? fact.name),
     );
+  }
   if (row) {
     const tag: Tag = {
       kind: 'row',

@@ -59,8 +59,9 @@ export function layOutBars(picture: Bars, { states, width, targets }: Setting<Ba
     const y = top + sum(heights.slice(0, slot)) + (heights[slot] ?? 0) / 2;
     const tone = toneOfAmount(bar.value, bar.tone, picture);
     write(sketch, nameOf(bar), [EDGE, y - (nameOf(bar).length * LINE) / 2], undefined, 'start');
-    if (bar.value > 0)
+    if (bar.value > 0) {
       sketch.bars.push({ at: [left, y - BAR / 2], size: [Math.max(2, lengthOf(bar.value)), BAR], tone });
+    }
     write(sketch, [amountOf(bar)], [left + amountAt(bar), y - LINE / 2], bar.tone ?? 'strong', 'start');
     sketch.areas.set(bar.id, { at: [width / 2, y], size: [width + 2, REACH - 4] });
   }

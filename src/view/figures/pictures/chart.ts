@@ -74,7 +74,7 @@ function drawFoot(sketch: Sketch, { across = [], spans = [] }: Chart, { left, ri
 }
 
 function drawSeries(sketch: Sketch, picture: Chart, { left, base, pitch, yOf }: Plot): void {
-  for (const { id, values, isLine, tone } of picture.series)
+  for (const { id, values, isLine, tone } of picture.series) {
     for (const [index, value] of values.entries()) {
       const [x, y] = [left + (index + 0.5) * pitch, yOf(value)];
       const before = values[index - 1];
@@ -85,6 +85,7 @@ function drawSeries(sketch: Sketch, picture: Chart, { left, base, pitch, yOf }: 
       }
       sketch.areas.set(`${id}.${index + 1}`, { at: [x, base - PLOT / 2], size: [pitch, PLOT + 6] });
     }
+  }
 }
 
 /** A line has its name above its end. If a limit or another name is there, the name goes above that limit, below the line, or above the other names. */

@@ -91,8 +91,9 @@ export function layOutNetwork(picture: Network, { states, width, targets }: Sett
 function writeNote(sketch: Sketch, { id, tone }: Server, lines: readonly string[], [x, top]: Point): void {
   write(sketch, lines, [x, top], tone);
   const [area, height] = [sketch.areas.get(id), lines.length * LINE];
-  if (area && height > 0)
+  if (area && height > 0) {
     sketch.areas.set(id, { ...area, note: { at: [x, top + height / 2], size: [widthOf(...lines), height] } });
+  }
 }
 
 /** A note stands above its node if wires leave downwards and none upwards. */

@@ -57,8 +57,9 @@ const preparedWidths = new WeakMap<readonly StepPicture[], { readonly room: Room
 /** Does the slow part of showing these states ahead of time, assuming they get as much room as the last picture. */
 export function preparePicture(states: readonly StepPicture[]): void {
   const room = expectedRoom();
-  if (states.length > 0 && !states.some(isTable))
+  if (states.length > 0 && !states.some(isTable)) {
     preparedWidths.set(states, { room, widthPx: widthFor(states as readonly Drawable[], [], room) });
+  }
 }
 
 function widthFor(states: readonly Drawable[], targets: readonly ShownTarget[], room: Room): number {

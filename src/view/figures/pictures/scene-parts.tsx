@@ -5,12 +5,13 @@ import { PILL_LINE, pillSize } from './pill-size.ts';
 import css from './scene.module.css';
 
 export function Words({ at: [x, y], text, tone, align, isPill }: SceneNote) {
-  if (!isPill)
+  if (!isPill) {
     return (
       <text class={css.words} x={x} y={y} data-tone={tone} data-align={align}>
         {text}
       </text>
     );
+  }
   const [width, height] = pillSize(text);
   const middle = x + { start: width / 2, end: -width / 2, middle: 0 }[align ?? 'middle'];
   return (

@@ -142,13 +142,14 @@ function drawAtLane(sketch: Sketch, event: Event, { xOf, width }: Lanes, y: numb
     // Only a node wears a crown, so a dot stands behind the words.
     if (hasCrown) sketch.nodes.push({ id: `crown-${x}-${y}`, at: [centre, y - 3], size: 'dot', hasCrown });
     if (endY === undefined) sketch.notes.push({ at: [centre, y], text: label, isPill: true, tone });
-    else
+    else {
       sketch.bars.push({
         at: [centre - across / 2, y - 10],
         size: [across, endY - y + 8],
         label,
         tone: tone === 'good' || tone === 'bad' ? tone : 'faint',
       });
+    }
     sketch.areas.set(id, { at: [centre, y], size: [across + 8, PILL_ROW + 2] });
     return;
   }

@@ -73,8 +73,9 @@ export function write(
   tone?: Tone,
   align?: SceneNote['align'],
 ): void {
-  for (const [index, text] of lines.entries())
+  for (const [index, text] of lines.entries()) {
     notes.push({ at: [x, top + (index + 0.5) * LINE], text, tone: tone === 'faint' ? undefined : tone, align });
+  }
 }
 
 export const halfOfServer = ({ label }: Server): Point => nodeBox({ label, size: 'medium' });

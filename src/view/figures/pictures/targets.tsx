@@ -36,12 +36,13 @@ export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
   const { at, size } = look === 'changed' ? (area.withWords ?? area) : area;
   const [[x, y], [width, height]] = [at, size];
   // A round outline would look like a server, and would cut through the head of an arrow.
-  if (look === 'changed')
+  if (look === 'changed') {
     return (
       <g class={css.target} data-look={look} aria-hidden="true">
         <rect x={x - width / 2 - 2} y={y - height / 2} width={width + 4} height={height} rx={4} />
       </g>
     );
+  }
   const [across, down] = [Math.max(reach, width), Math.max(reach, height)];
   return (
     <g class={css.target} data-look={look} data-labelled={label !== undefined} transform={`translate(${x} ${y})`}>

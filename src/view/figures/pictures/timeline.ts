@@ -144,9 +144,10 @@ function drawSpan({ bars, areas }: Sketch, span: Span, y: number, axis: Axis): v
 
 function drawMark({ nodes, crosses, areas }: Sketch, { id, at, isCross, tone }: Mark, y: number, { xOf }: Axis): void {
   const xs = [at].flat().map(xOf);
-  for (const x of xs)
+  for (const x of xs) {
     if (isCross) crosses.push({ at: [x, y] });
     else nodes.push({ id: `${x} ${y}`, at: [x, y], size: 'dot', state: tone === 'faint' ? 'faint' : 'filled', tone });
+  }
   areas.set(id, { at: [middleOf(xs), y], size: [Math.max(...xs) - Math.min(...xs) + 24, 24] });
 }
 

@@ -26,8 +26,9 @@ export function useRoom(element: RefObject<HTMLElement | null>, kind: keyof type
         if (widthPx === 0) return;
         const scale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1;
         const lastRoom = lastRooms[kind];
-        if (widthPx !== lastRoom.widthPx || scale !== lastRoom.scale || !lastRoom.isMeasured)
+        if (widthPx !== lastRoom.widthPx || scale !== lastRoom.scale || !lastRoom.isMeasured) {
           lastRooms[kind] = { widthPx, scale, isMeasured: true };
+        }
         setRoom(lastRooms[kind]);
       }),
     [],

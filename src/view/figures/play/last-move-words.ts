@@ -32,8 +32,9 @@ interface MoveWords {
 }
 
 function wordsOf({ picture, tell, say, names }: Game, before: unknown, step: unknown, after: unknown): MoveWords {
-  if (picture.kind === 'steps')
+  if (picture.kind === 'steps') {
     return { decision: tell?.(before, step, after) ?? undefined, sentence: say(before, step), names };
+  }
   const narrator = narratorOf(picture.config, picture.variant);
   const [world, move] = [before as World<AnyProtocol>, step as Move<AnyProtocol>];
   const told: MoveWords = {

@@ -39,8 +39,9 @@ export function StepList(props: StepListProps) {
   );
   const lines = all.slice(0, count);
   const step = current === null ? undefined : steps[current];
-  if (current !== null && current < count)
+  if (current !== null && current < count) {
     lines[current] = <StepLine key={current} index={current} isCurrent {...{ step, onChoose }} />;
+  }
   return (
     <ol class={`box lines ${css.steps}`} aria-label={label} ref={list} tabIndex={scrolls && !onChoose ? 0 : undefined}>
       {lines}

@@ -10,8 +10,9 @@ export const formattedCount = (number: number, noun: string): string =>
 export function verdict(outcome: SearchOutcome | StoredAnswer): string {
   switch (outcome.kind) {
     case 'holds':
-      if ('isNarrower' in outcome && outcome.isNarrower)
+      if ('isNarrower' in outcome && outcome.isNarrower) {
         return 'No, not in any of the orders that were tried, although the solver had tighter limits than this run.';
+      }
       return outcome.hasFewerFaults
         ? 'Not settled: it never happens with fewer faults than in this run, but with all of them there are too many orders to try here.'
         : 'No, not in any of the orders that were tried.';

@@ -67,14 +67,16 @@ export function runOfTrace<P extends AnyProtocol>(
     end = Math.round(at * options.scale);
     const drawn = drawing.events.length;
     drawMove(drawing, end, move, before, world);
-    if ('packet' in move && options.hidesMessageAt?.(index))
+    if ('packet' in move && options.hidesMessageAt?.(index)) {
       drawing.events.push(...drawing.events.splice(drawn).filter(({ kind }) => kind === 'span'));
+    }
     before = world;
   }
   for (const key of [...drawing.open.keys()]) closeBar(drawing, key, end + 1);
   for (const [key, at] of drawing.cutAt) drawCut(drawing, key, at, end + 1);
-  if (!isHidden(drawing, 'underWay'))
+  if (!isHidden(drawing, 'underWay')) {
     for (const packet of before.network) drawMessage(drawing, packet, end + 1, 'under way');
+  }
   const nodes = before.nodes.map((_, self) => ({ id: nodeId(self), name: nodeName(config, self) }));
   return { nodes, events: drawing.events.toSorted((one, other) => one.at - other.at) };
 }

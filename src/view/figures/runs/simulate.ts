@@ -60,11 +60,12 @@ function byHand(
     const possible = moves(config, world);
     const said = possible.map((move) => scriptLine(config, world, move));
     const move = possible[said.indexOf(wanted)];
-    if (move === undefined)
+    if (move === undefined) {
       return failed({
         path: `moves[${index}]`,
         reason: `“${wanted}” cannot be done here; what can: ${said.join('; ')}`,
       });
+    }
     world = apply(config, world, move);
     happenings.push({ at: (index + 1) * UNITS_A_MOVE, move, world });
   }
@@ -78,11 +79,12 @@ function byClock(
 ): Outcome<Happenings> {
   const made = faults?.map(({ at, move }) => ({ at, move: faultSaid(config, move), said: move }));
   const unknown = made?.findIndex(({ move }) => move === undefined) ?? -1;
-  if (unknown >= 0)
+  if (unknown >= 0) {
     return failed({
       path: `timed.faults[${unknown}]`,
       reason: `“${made?.[unknown]?.said}” is no fault of this cluster`,
     });
+  }
   const given = {
     ...timed,
     ...options,
@@ -91,8 +93,9 @@ function byClock(
   const happenings: Happening<AnyProtocol>[] = [];
   for (const happening of schedule(config, seed, given, start)) {
     if (happening.at > until) break;
-    if (happenings.length === MOST_MOVES)
+    if (happenings.length === MOST_MOVES) {
       return failed({ path: 'timed.until', reason: `more than ${MOST_MOVES} moves happen until then` });
+    }
     happenings.push(happening);
   }
   return ok(happenings);
@@ -114,8 +117,9 @@ function verdictError(
 function inOrder(run: Run, columns: readonly number[] | undefined): Outcome<Run> {
   if (columns === undefined) return ok(run);
   const nodes = columns.flatMap((index) => run.nodes[index] ?? []);
-  if (new Set(nodes).size !== columns.length)
+  if (new Set(nodes).size !== columns.length) {
     return failed({ path: 'columns', reason: `a column is one of ${run.nodes.length} nodes, counted from 0` });
+  }
   const isDrawn = (id: string): boolean => nodes.some((node) => node.id === id);
   return ok({ nodes, events: run.events.filter((event) => nodesOf(event).every(isDrawn)) });
 }
@@ -131,8 +135,9 @@ function inOtherWords(run: Run, says: NonNullable<Simulation['says']>): Outcome<
   for (const [index, { of, text, nth }] of says.entries()) {
     const indexes = texts.flatMap((each, index) => (each === of ? [index] : []));
     const meant = nth === undefined ? indexes : indexes.slice(nth - 1, nth);
-    if (meant.length === 0)
+    if (meant.length === 0) {
       return failed({ path: `says[${index}].of`, reason: `no step says this; the steps: ${texts.join(' | ')}` });
+    }
     for (const index of meant) said[index] = text;
   }
   return ok({ ...run, events: run.events.map((event, index) => ({ ...event, text: said[index] ?? event.text })) });

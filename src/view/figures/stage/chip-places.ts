@@ -47,13 +47,14 @@ const CORNERS: readonly Point[] = [
 export function placeChips(plan: ChipPlan): Places {
   const ranked = byRank(plan);
   const tried: Places[] = [];
-  for (const hasFold of plan.hasFolded ? [true] : [false, true])
+  for (const hasFold of plan.hasFolded ? [true] : [false, true]) {
     for (const corner of [undefined, ...CORNERS]) {
       const places = placeAll(plan, ranked, hasFold, corner);
       const hasAll = ranked.every(({ key }) => places.has(key));
       if (hasAll && places.has(FOLD) === hasFold) return places;
       if (hasFold) tried.push(places);
     }
+  }
   const keys = [FOLD, ...ranked.map(({ key }) => key)];
   return tried.reduce((best, places) => {
     const deciding = keys.find((key) => best.has(key) !== places.has(key));
@@ -138,12 +139,13 @@ function cheapest(
 ): StageBox | undefined {
   let best: StageBox | undefined;
   let least = Infinity;
-  for (const y of placesAlong(room.height, size[1]))
+  for (const y of placesAlong(room.height, size[1])) {
     for (const x of placesAlong(room.width, size[0])) {
       const box: StageBox = [[x, y], size];
       const cost = isFree(box) ? costOf(box) : Infinity;
       if (cost < least) [best, least] = [box, cost];
     }
+  }
   return best;
 }
 

@@ -95,13 +95,14 @@ interface HeldProps extends Pick<FactTableProps, 'mostCells'> {
 
 function Held({ tags, row, mostCells, owner }: HeldProps) {
   if (tags.length === 0 && row.heading === STATE) return <div class={css.nothing}>up</div>;
-  if (tags.length === 0)
+  if (tags.length === 0) {
     return (
       <div class={css.nothing}>
         <span aria-hidden="true">–</span>
         <span class="hidden-text">none</span>
       </div>
     );
+  }
   return (
     <div>
       {tags.map((tag) => {

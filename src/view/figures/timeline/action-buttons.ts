@@ -53,7 +53,8 @@ function labelFor(handle: Handle, { nodes }: BoardState): string | undefined {
 
 function whyNot(fault: Fault, { state, forbidden }: Offer): string {
   const refusal = `You can’t ${FAULTS[fault].label.toLowerCase()} now`;
-  if ((fault === 'drop' || fault === 'duplicate') && state.messages.length === 0)
+  if ((fault === 'drop' || fault === 'duplicate') && state.messages.length === 0) {
     return `${refusal}, because nothing is in flight.`;
+  }
   return forbidden?.find(({ handle }) => faultsAmong([handle]).includes(fault))?.rule ?? `${refusal}.`;
 }

@@ -29,10 +29,11 @@ export function decidingFacts(
   { facts, hides = [] }: Telling,
   { happened = '', marks = [] }: Occasion = {},
 ): readonly DecidingFact[] {
-  if (!facts)
+  if (!facts) {
     return tagsOf(node, undefined, hides, marks)
       .filter(({ kind }) => kind === 'role' || kind === 'fact' || kind === 'row')
       .map((tag) => ({ label: tagPhrase(tag), tags: [tag] }));
+  }
   const tags = tagsOf(node, undefined, [], marks);
   return facts.flatMap((fact) => {
     const composed: ComposedFact = typeof fact === 'string' ? { when: [fact], says: fact } : fact;

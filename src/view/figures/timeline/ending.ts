@@ -21,9 +21,10 @@ export function withEnding(story: Story, { state, marks, highlights = [] }: Endi
   );
   const tone = marks.meaning === 'broken' ? 'bad' : 'good';
   const places = highlights.map((phrase) => events.findLastIndex((event) => isHighlighted(event, story.names, phrase)));
-  if (places.some((place) => place >= 0))
+  if (places.some((place) => place >= 0)) {
     return { ...story, events: events.map((event, place) => (places.includes(place) ? asPill(event, tone) : event)) };
-  for (const [self, node] of state.nodes.entries())
+  }
+  for (const [self, node] of state.nodes.entries()) {
     for (const fact of decidingFacts(node, telling, { marks: marksOn(self, marks) })) {
       if (!fact.tags.some(({ isMarked }) => isMarked)) continue;
       const drawn = events.findLastIndex(
@@ -33,6 +34,7 @@ export function withEnding(story: Story, { state, marks, highlights = [] }: Endi
       const move = events[place]?.move ?? story.moves.length;
       events.splice(place, drawn < 0 ? 0 : 1, { ...factEvent(fact, node, self, move), tone });
     }
+  }
   return { ...story, events };
 }
 
@@ -61,8 +63,9 @@ function withoutLeftovers(sending: EventOf<'sending'>, story: Story, state: Boar
   const receivers = listed(waiting.map(({ to }) => story.names[to] ?? ''));
   const destination = story.lanes.length > 2 ? ` to ${receivers}` : '';
   const saying = (label: string): StoryEvent => ({ ...sending, waiting, label });
-  if (waiting.every(({ from, to }) => isCutBetween(state, from, to)))
+  if (waiting.every(({ from, to }) => isCutBetween(state, from, to))) {
     return saying(`“${sending.label}” can’t reach ${receivers}`);
+  }
   if (sending.move === story.moves.length) return saying(`sends “${sending.label}”${destination}`);
   return saying(`“${sending.label}” still in flight${destination}`);
 }

@@ -29,8 +29,9 @@ export const erasures = (before: Snapshot, after: Snapshot): readonly string[] =
  */
 export function lapses(before: Snapshot, after: Snapshot): readonly string[] {
   const { isClient, summary } = after.machine;
-  if (before.machine.summary.isInCharge && !summary.isInCharge)
+  if (before.machine.summary.isInCharge && !summary.isInCharge) {
     return [isClient ? 'stops using its lock' : 'steps down'];
+  }
   if (without(after.facts, before.facts).length > 0) return [];
   return endedFacts(before, after).flatMap((fact) =>
     isOccurrence(fact, after.machine) ? [] : `no longer true: “${fact.label}”`,

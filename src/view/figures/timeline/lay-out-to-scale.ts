@@ -70,9 +70,9 @@ function drawToScale(story: Story, shown: readonly StoryEvent[], width: number, 
   )) {
     const [event] = row;
     const y = yOf(event.at);
-    if ('sending' in event)
+    if ('sending' in event) {
       drawSlant(sheet, event, lines.find(({ passage }) => passage.move === event.move)?.top ?? y, y);
-    else if (event.kind === 'end') claim(sheet, event, y, [boxBetween(0, 0, 0)]);
+    } else if (event.kind === 'end') claim(sheet, event, y, [boxBetween(0, 0, 0)]);
     else if (event.kind !== 'sending') drawNear(sheet, row, story, y, taken);
   }
   return { ...sheet, bottom: () => most([...sheet.areas.values()].map(({ y, down }) => y + down)) + 6 };
@@ -94,8 +94,9 @@ function drawNear(sheet: Sheet, row: Row, story: Story, y: number, taken: Area[]
     return found;
   };
   drawRow({ ...sheet, place }, row, story);
-  if (!lasts && (event.kind === 'tick' || event.kind === 'fact') && sheet.areas.get(event)?.y !== y)
+  if (!lasts && (event.kind === 'tick' || event.kind === 'fact') && sheet.areas.get(event)?.y !== y) {
     sheet.sketch.bars.push({ at: [sheet.xOf(event.node) - 3.5, y - 3.5], size: [7, 7] });
+  }
 }
 
 interface Line {

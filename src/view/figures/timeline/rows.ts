@@ -19,12 +19,13 @@ export const isSimultaneous = (one: StoryEvent, other: StoryEvent): boolean =>
 
 function sharesRow(one: StoryEvent, other: StoryEvent): boolean {
   if (one.kind === 'fact' && other.kind === 'fact') return one.node !== other.node && isSimultaneous(one, other);
-  if ('sending' in one && 'sending' in other)
+  if ('sending' in one && 'sending' in other) {
     return (
       one.sending === other.sending &&
       one.route === other.route &&
       (one.route === 'level' || (one.kind === 'flight' && other.kind === 'flight'))
     );
+  }
   // The simulator cuts one link at a time, so the cuts of a partition can be a moment apart.
   return 'other' in one && one.kind === other.kind && Math.abs((one.at ?? NaN) - (other.at ?? NaN)) <= 2;
 }

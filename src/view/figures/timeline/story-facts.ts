@@ -42,7 +42,7 @@ function drawPart(sheet: Sheet, { facts, label, boxes }: Part, y: number): void 
     claim(sheet, fact, y, boxes);
     const [x, { hasCrown }] = [sheet.xOf(fact.node), fact];
     // Only a node wears a crown, so a faint dot stands below it, which the timeline does not paint.
-    if (hasCrown)
+    if (hasCrown) {
       sheet.sketch.nodes.push({
         id: `crown ${x} ${y}`,
         at: [x, y - label.up + 8],
@@ -50,6 +50,7 @@ function drawPart(sheet: Sheet, { facts, label, boxes }: Part, y: number): void 
         state: 'faint',
         hasCrown,
       });
+    }
   }
 }
 
@@ -95,8 +96,9 @@ function spanInRow(sheet: Sheet, { node, at }: Fact, row: readonly Fact[]): Span
 function labelOfFact(sheet: Sheet, { label, node, cells = [], lasts }: Fact, span: Span): Label {
   if (cells.length > 0) return cellsOn(sheet, cells, sheet.xOf(node), span);
   // On a time axis, the next lane may have a label at the same height.
-  if (sheet.gutter > 0 && lasts !== 'box')
+  if (sheet.gutter > 0 && lasts !== 'box') {
     return pillOfWidth(sheet, label, sheet.xOf(node), widthOf(...linesOf(label, sheet.pitch - 8)) + 8);
+  }
   if (lasts !== 'box') return pillOn(sheet, label, node, span);
   // A box begins at its event, and is drawn once its end is known.
   const [x, half] = [sheet.xOf(node), Math.min(sheet.pitch / 2 - 2.5, 60)];
@@ -135,14 +137,16 @@ function cellsOn(sheet: Sheet, cells: readonly DrawnCell[], x: number, [from, to
   const width = most(lines.map((line) => sum(line.map(cellPitch)))) - CELL.gap;
   const [left, half] = [onCanvas(x, width + 2, sheet.width) - width / 2, (lines.length * (CELL.height + CELL.gap)) / 2];
   const writeAt = (y: number): void => {
-    for (const [row, line] of lines.entries())
-      for (const [index, cell] of line.entries())
+    for (const [row, line] of lines.entries()) {
+      for (const [index, cell] of line.entries()) {
         sheet.shapes.push({
           kind: cell.isCommitted ? 'committed' : 'box',
           at: [left + sum(line.slice(0, index).map(cellPitch)), y - half + 1 + row * (CELL.height + CELL.gap)],
           size: [cellPitch(cell) - CELL.gap, CELL.height],
           lines: [cell.text],
         });
+      }
+    }
   };
   return { left, right: left + width, up: half + 2, down: half + 2, writeAt };
 }

@@ -59,8 +59,9 @@ function linkWords(links: Row<Link>, names: readonly string[]): string {
   );
   const isSplit =
     few.length * many.length === links.length && few.every((end) => many.every((far) => facing(end).includes(far)));
-  if (links.length === 1 || !isSplit)
+  if (links.length === 1 || !isSplit) {
     return `${first.label} between ${links.map(({ node, other }) => named([node, other])).join(', ')}`;
+  }
   const [state, preposition] = first.kind === 'cut' ? ['cut off', 'from'] : ['reconnected', 'to'];
   const rest = few.length === 1 && many.length === names.length - 1 ? '' : ` ${preposition} ${named(many)}`;
   return `${named(few)} ${few.length > 1 ? 'are' : 'is'} ${state}${rest}`;

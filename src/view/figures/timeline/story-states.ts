@@ -38,17 +38,19 @@ export function drawStates(
   );
   for (const outage of stretchesOf(
     (event): event is EventOf<'crash' | 'pause'> => event.kind === 'crash' || event.kind === 'pause',
-  ))
+  )) {
     drawOutage(sheet, outage);
+  }
 }
 
 function ends(later: StoryEvent, event: StoryEvent): boolean {
   const isRestated = later.kind === 'fact' && later.lasts && 'untilMove' in event && later.node === event.node;
   if (isRestated) return true;
-  if (event.kind === 'fact')
+  if (event.kind === 'fact') {
     return event.untilMove === undefined
       ? later.kind === 'end' && later.move === event.move
       : later.move >= event.untilMove && later.kind !== 'sending';
+  }
   if (event.kind === 'note' || later.kind === 'note' || later.node !== event.node) return false;
   return event.kind === 'cut'
     ? later.kind === 'heal' && later.other === event.other
@@ -110,7 +112,8 @@ function drawPartitions({ shapes, xOf, pitch }: Sheet, stretches: readonly Stret
     if (isGap) shade(left, right - left);
     else if (
       !cuts.some((gap) => gap.isGap && gap.left >= left && gap.right <= right && gap.top <= top && gap.bottom >= bottom)
-    )
+    ) {
       for (const x of [left, right - STRIP]) shade(x, STRIP);
+    }
   }
 }

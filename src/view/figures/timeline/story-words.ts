@@ -35,7 +35,8 @@ export interface TurningPoint {
 export const turningPointsOf = ({ events, names }: Story, heights: readonly number[]): readonly TurningPoint[] =>
   events.flatMap((event, index) => {
     const y = heights[index] ?? 0;
-    if (event.kind === 'erasure' || (event.kind === 'fact' && event.tone))
+    if (event.kind === 'erasure' || (event.kind === 'fact' && event.tone)) {
       return { words: `${names[event.node]}: ${event.label}`, y };
+    }
     return event.kind === 'note' && !event.isDivider ? { words: event.label, y } : [];
   });

@@ -47,7 +47,7 @@ export function stripLines(
 
 function factsOf(node: BoardNode, { strip, hides = [] }: Telling): readonly Fact[] {
   const all = tagsOf(node, undefined, [], []);
-  if (strip)
+  if (strip) {
     return [
       ...all.filter(({ kind }) => kind === 'trouble').map(factOfTag),
       ...stripFacts(node, all, strip)
@@ -59,6 +59,7 @@ function factsOf(node: BoardNode, { strip, hides = [] }: Telling): readonly Fact
           isOnDisk: tags.length > 0 && tags.every(({ isOnDisk }) => isOnDisk),
         })),
     ];
+  }
   // The past shows how requests lie in time. A leader's role is never hidden, because its crown may have scrolled away.
   const shown = tagsOf(node, undefined, hides, []).filter(({ kind }) => kind !== 'timing');
   const needsRole = node.summary.isInCharge && shown.every(({ kind }) => kind !== 'role');

@@ -71,11 +71,12 @@ function wordsOf(message: RecordedMessage, from: string, to: string): readonly [
     case 'AppendEntries': {
       const { prevLogIndex, entryTerms, leaderCommit } = message;
       const last = prevLogIndex + entryTerms.length;
-      if (entryTerms.length === 0)
+      if (entryTerms.length === 0) {
         return [
           `committed: ${leaderCommit}`,
           `${from} tells ${to} that the log is committed up to entry ${leaderCommit}.`,
         ];
+      }
       return entryTerms.length === 1
         ? [`entry ${last}`, `${from} sends ${to} entry ${last} of the log.`]
         : [`entries ${prevLogIndex + 1}–${last}`, `${from} sends ${to} the entries ${prevLogIndex + 1} to ${last}.`];

@@ -21,8 +21,9 @@ export function outlookWords(schedules: readonly PlannedSchedule[], settings: Se
 
 /** Says how fast the imported cards that are new join the reviews. */
 export function newCardsWords(settings: Settings, today: StudyDay): string {
-  if (settings.newCardsPerDay === 0)
+  if (settings.newCardsPerDay === 0) {
     return 'Your reviews won’t include any new cards, because your limit in Settings is 0.';
+  }
   const period = isWeekly(settings, today) ? 'week' : 'day';
   return `Your reviews include up to ${counted(settings.newCardsPerDay, 'new card')} a ${period}.`;
 }

@@ -99,8 +99,9 @@ export function createImportModel(services: Services) {
     const images = await notingInterruption({ kind: 'import', fileName, imageIds }, () => write(source, plan, wanted));
     if (!images.ok) {
       // Another page may have changed the cards since the plan was made.
-      if (typeof images.error === 'object' && images.error.kind === 'interrupted')
+      if (typeof images.error === 'object' && images.error.kind === 'interrupted') {
         await read(chosen, choices.value, preview.images);
+      }
       return refuse(images.error);
     }
     if (typeof chosen === 'string') paste('');
@@ -142,8 +143,9 @@ export function createImportModel(services: Services) {
     open: (chosen: Chosen) => read(chosen, { updates: updates.value }),
     choose: async (change: ImportChoices) => {
       const shown = step.value;
-      if (shown.kind === 'preview' && !isWriting())
+      if (shown.kind === 'preview' && !isWriting()) {
         await read(shown.chosen, { ...choices.value, ...change }, shown.preview.images);
+      }
     },
     apply,
     undo,

@@ -59,16 +59,20 @@ const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
 
 export function refusalWords(error: ImportError): string {
   if (typeof error === 'string') return refusals[error];
-  if (error.kind === 'invalidJson')
+  if (error.kind === 'invalidJson') {
     return error.isCutOff
       ? 'This JSON ends too early, so it may have been cut off. Download or copy it again.'
       : `This JSON has a syntax error at line ${number(error.line)}, column ${number(error.column)}. Look for a missing comma, bracket or double quote there.`;
-  if (error.kind === 'quota')
+  }
+  if (error.kind === 'quota') {
     return 'Nothing was changed, because this device is out of space. Free up some space, then try again.';
-  if (error.kind === 'lost')
+  }
+  if (error.kind === 'lost') {
     return 'Nothing was changed, because the connection to this device’s storage was lost. Try again.';
-  if (error.kind === 'interrupted')
+  }
+  if (error.kind === 'interrupted') {
     return 'This was interrupted when you left the page, so it may not have finished. Trying again won’t duplicate any cards.';
+  }
   return error.kind === 'too-many-images' ? backupErrorWords(error) : storageErrorWords(error);
 }
 
@@ -181,8 +185,9 @@ export function remarkWords(
   large: ReadonlySet<string>,
 ): string {
   const file = source.kind !== 'package' && source.files.length > 1 ? ` of ${row.file}` : '';
-  if (kind === 'otherList')
+  if (kind === 'otherList') {
     return `${detail ? `The list “${shortened(detail, 60)}”` : 'Another list'} ${leftOut[kind]}.`;
+  }
   if (kind === 'around') return `Line ${row.number} ${changes[kind]}.`;
   const unit = units[source.kind];
   const place = kind === 'unknownFile' ? row.file || 'The text' : `${places[source.kind]} ${row.number}${file}`;

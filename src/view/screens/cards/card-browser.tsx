@@ -82,7 +82,7 @@ function FoundCards({
   if (!list) return <FirstRows {...{ model, modules, onPress }} />;
   const matches = findRetiredMatches(list, model.filter.value.q);
   const retired = matches.length > 0 ? <RetiredMatches matches={matches} /> : null;
-  if (found.length === 0)
+  if (found.length === 0) {
     return (
       retired ?? (
         <EmptyState
@@ -91,6 +91,7 @@ function FoundCards({
         />
       )
     );
+  }
   return (
     <>
       {retired}

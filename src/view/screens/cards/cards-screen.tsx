@@ -111,8 +111,9 @@ function useNewCard(
   const { from, concept, tag } = model.filter.value;
   const { open, dialog } = useCardDialog((words) => {
     // The other filters would hide the new card.
-    if (!deck)
+    if (!deck) {
       model.filter.value = { ...noFilter, from: ['mine', writtenDeck.id].includes(from) ? from : '', concept, tag };
+    }
     model.outcome.value = { words, deckPath: deck === writtenDeck ? undefined : pathOfDeck(writtenDeck) };
     scrollTo(0, 0);
   });

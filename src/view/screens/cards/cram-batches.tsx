@@ -24,13 +24,14 @@ function leftWords(cram: Cram): string {
 
 /** Stands above the first card of a visit, and says how long the round will take. */
 export function CramOutlook({ cram, model }: BatchProps) {
-  if (cram.answered === 0)
+  if (cram.answered === 0) {
     return (
       <div class={styles.outlook}>
         <p class="quiet">{leftWords(cram)} Your place is saved if you leave.</p>
         <OptionalOffer model={model} />
       </div>
     );
+  }
   return (
     <div class={styles.outlook}>
       <p class="quiet">Picking up where you left off. {leftWords(cram)}</p>

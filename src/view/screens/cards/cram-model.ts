@@ -152,11 +152,12 @@ export function createCramModel(services: Services) {
       const { round, cards } = state.value;
       if (!round) return;
       if (query !== TICKED_QUERY) beginFiltered(round.isCore, [round]);
-      else
+      else {
         begin(
           round.ids.filter((id) => cards.has(id)),
           [round],
         );
+      }
     },
     /** Keeps the place, and adds the cards of the optional sections at the end. */
     addOptional: () => {

@@ -103,8 +103,9 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
   const labelOf = (concept: string, { today, cards }: DeckCounts): ComponentChildren => {
     if (!list || !levels) return null;
     // An earlier module can bring in a few of a concept's cards, and "Not started" would contradict their being due.
-    if (levels.has(concept) || (today === 0 && !hasDueCard(concept, list)))
+    if (levels.has(concept) || (today === 0 && !hasDueCard(concept, list))) {
       return <LevelMeter level={levels.get(concept)} />;
+    }
     return counted(cards, 'card');
   };
   const decks = conceptDecks(data).filter(({ id }) => !list || counts.has(id));
@@ -165,7 +166,7 @@ function TodayActions({ list }: { readonly list: CardList }): VNode {
     const found = reviewAction(list, noFilter) ?? cramAction(list, noFilter, list.cards);
     return { action: found, coming: found?.kind === 'review' ? '' : comingWords(list.collection) };
   }, [list]);
-  if (action?.kind === 'review')
+  if (action?.kind === 'review') {
     return (
       <div class={css.actions}>
         <Button variant="go" href={href(action.path)}>
@@ -173,6 +174,7 @@ function TodayActions({ list }: { readonly list: CardList }): VNode {
         </Button>
       </div>
     );
+  }
   const { tasks, open } = planOf(list.collection);
   const isReviewed = tasks.some(({ kind }) => kind === 'reviewDone');
   const state = isReviewed ? 'Today’s review is done' : 'Nothing to review now';

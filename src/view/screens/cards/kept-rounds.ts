@@ -20,8 +20,9 @@ export const keptRound = (query: string): CramRound | undefined => keptRounds().
 /** Forgets the round of this address if there is no place to return to, because it is over or has not begun. */
 export function keepRound(query: string, round: CramRound | null): void {
   const kept = keptRounds().filter(([each]) => each !== query);
-  if (round && round.cram.answered > 0 && openIndex(round.cram) !== undefined)
+  if (round && round.cram.answered > 0 && openIndex(round.cram) !== undefined) {
     kept.unshift([query, round.followsFilter ? { ...round, ids: round.ids.slice(0, round.cram.next) } : round]);
+  }
   keepText('localStorage', 'cramRounds', kept.length > 0 ? JSON.stringify(kept.slice(0, MOST_KEPT)) : null);
 }
 

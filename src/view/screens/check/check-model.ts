@@ -165,8 +165,9 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
 function followStoredAttempt(state: CheckState, stored: CheckRow, nowMs: number): CheckChange {
   const { attempt, open, bank } = state;
   if (attempt?.attempt !== stored.attempt) return [state];
-  if (stored.result !== null)
+  if (stored.result !== null) {
     return hasSameResult(attempt, stored) ? [state] : takeOverStoredAttempt(state, stored, nowMs);
+  }
   const added = stored.answers.filter(({ item }) => !attempt.answers.some((answer) => answer.item === item));
   if (attempt.result !== null || added.length === 0) return [state];
   const next = withAttempt(state, withSubstitutes({ ...attempt, answers: [...attempt.answers, ...added] }, bank));

@@ -115,11 +115,12 @@ function waysToImprove(props: ResultProps, isRetried: boolean): readonly ResultW
       }),
     });
   }
-  if (retries > 0)
+  if (retries > 0) {
     ways.push({
       label: retryWords(retries),
       href: `#${attempt.attempt}/retry`,
       hint: 'Retrying is practice, so your score won’t change.',
     });
+  }
   return [...ways, { label: 'New attempt', onClick: model.begin }];
 }

@@ -10,13 +10,14 @@ import {
 
 /** Why a concept has its level, and what the next one needs, in numbers that the learner can check. */
 export function LevelExplanation({ level }: { readonly level: ConceptLevel }): VNode {
-  if (level.isFading)
+  if (level.isFading) {
     return (
       <p>
         Most of its cards went over a week past their due date, so your last answers no longer show what you know. It
         stops fading as you recall them in your reviews.
       </p>
     );
+  }
   const next = level.requirements[strengths.indexOf(level.strength)];
   return (
     <>

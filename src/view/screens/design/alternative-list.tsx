@@ -27,8 +27,9 @@ export function AlternativeList({
   ...props
 }: ReportProps & { readonly risk: Risk }): JSX.Element {
   const alternatives = alternativesUnder(report, risk);
-  if (alternatives.length === 0)
+  if (alternatives.length === 0) {
     return <p class={styles.none}>{noAlternativeWords(props.design.page, report, risk)}</p>;
+  }
   const inVerdict = openedAlternative(report, answer);
   const fallback = isComparing(report) ? undefined : alternatives[0];
   const opened = alternatives.find((each) => inVerdict && idOf(each) === idOf(inVerdict)) ?? fallback;

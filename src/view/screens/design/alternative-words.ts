@@ -118,14 +118,17 @@ export const gainWords = (page: DesignPage, effect: VerdictEffect): string =>
 function gainClause({ scope, before, after }: Gain): string {
   const { effect } = before.question;
   const count = countOf(before[scope]);
-  if (count <= 1 && sufficientFaults(after).length === 0)
+  if (count <= 1 && sufficientFaults(after).length === 0) {
     return `the search found no single fault${countOf(before.zone) === 1 ? ', not even a lost zone,' : ''} that can ${effect}`;
+  }
   if (count === 0) return `it takes at least one fault to ${effect}`;
-  if (count === 1)
+  if (count === 1) {
     return `${anyOf(sufficientFaults(before).filter((kind) => !sufficientFaults(after).includes(kind)))} can no longer ${effect}`;
+  }
   if (scope === 'zone' && before.zone) return `${causeOf(before.zone)} can no longer ${effect}`;
-  if (!after.servers)
+  if (!after.servers) {
     return `the search found no ${faultCount(count)}${after.zone ? ', apart from a lost zone,' : ''} that can ${effect}`;
+  }
   const zone = before.zone && !after.zone ? ', nor can a lost zone alone' : '';
   return `${faultList(pairsOnlyIn(before, after)[0] ?? [])} can no longer ${effect}${zone}`;
 }
@@ -134,8 +137,9 @@ function gainLimits(page: DesignPage, settings: SettingValues, { question, befor
   const { asLongAs, fewestFaults, text = '' } = fittingAssumption(page, settings, question) ?? {};
   const remaining = causeList(after);
   // The usual condition rules out cancelled waits, which would make a gain against one circular.
-  if (remaining && pairsOnlyIn(before, after)[0]?.includes('cancelledWait'))
+  if (remaining && pairsOnlyIn(before, after)[0]?.includes('cancelledWait')) {
     return sentences(`, but it can still happen with ${remaining}.`, withCodeOnly(text));
+  }
   return sentences(
     asLongAs ? `, as long as ${withCodeOnly(asLongAs)}.` : ', but only under the model’s assumptions.',
     asLongAs ? '' : withCodeOnly(text),

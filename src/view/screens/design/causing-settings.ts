@@ -25,10 +25,11 @@ export function causingSettings(
 ): string | null {
   const alternative = firstAlternative(report, answer, easiestFindingId(answer));
   if (!alternative && isComparing(report)) return null;
-  if (!alternative)
+  if (!alternative) {
     return operationsWords(design.model, settings)
       ? 'Nothing that we compare prevents this, but it can depend on how you restart or promote servers.'
       : 'We found no setting or placement on our list that prevents this.';
+  }
   const differences = differencesOf(design, settings, alternative).filter(({ isAssumed }) => !isAssumed);
   const all = differences.flatMap(({ setting, yours }) => (yours === undefined ? [] : settingLine(setting, yours)));
   const named = all.filter(
@@ -36,8 +37,9 @@ export function causingSettings(
   );
   const list = `${named.join('; ')}.`;
   // Of several settings, one may only make up for the cost of another.
-  if (differences.length === 1 && decisiveAlternative(report, answer))
+  if (differences.length === 1 && decisiveAlternative(report, answer)) {
     return `Your setting that causes this in the model:\n${list}`;
+  }
   const share = named.length < all.length ? ' include' : '';
   return `Your relevant ${nounFor(all.length, 'setting')}${share}:\n${list}`;
 }

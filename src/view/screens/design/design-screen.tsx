@@ -125,8 +125,9 @@ interface PanelContent extends Pick<VerdictPanelProps, 'words' | 'kicker' | 'cau
 function panelContent(design: Design, visit: Visit, report: DesignReport): PanelContent {
   const change = visit.tried.at(-1)?.title;
   const kicker = change ? `With the change “${change}”:` : '';
-  if (!report.answers)
+  if (!report.answers) {
     return { words: null, result: report.hasFailed ? SEARCH_FAILED : null, kicker, cause: '', details: '' };
+  }
   const { answers } = report.answers;
   const words = verdictWords(design.page, visit.setUp, answers);
   const cause = words.tone === 'red' ? causingSettings(design, visit.setUp.settings, report, words.answer) : '';

@@ -80,7 +80,7 @@ function filedFindings(
   // People accept a risk by its title, so a reassuring count can't wait for the caveat to correct it.
   const qualified = (count: string): string =>
     outside ? `${count.slice(0, -1)} in the model, but in practice ${outsideClause(outside.faults)}.` : count;
-  if (!answer.servers && !answer.zone)
+  if (!answer.servers && !answer.zone) {
     return [
       {
         headline: sentences(qualified(answerHeadline(answer)), caveat, ruledOutWords(setUp)),
@@ -90,6 +90,7 @@ function filedFindings(
         ...(outside && { faults: outside.faults }),
       },
     ];
+  }
   return (['servers', 'zone'] as const).flatMap((scope) => {
     const finding = answer[scope];
     if (finding === null) return [];
@@ -123,8 +124,9 @@ function countSentence(answer: DesignAnswer, finding: Finding): string {
   const { question, servers } = answer;
   const [ordinary] = sufficientFaults(answer);
   // The stored link opens this finding's run, which may not have the most ordinary fault.
-  if (finding === servers && finding.faults.length === 1 && ordinary)
+  if (finding === servers && finding.faults.length === 1 && ordinary) {
     return `One fault, such as ${anyOf([...new Set([ordinary, ...finding.faults])])}, can ${question.effect}.`;
+  }
   // Beside the finding about a lost zone, this one must not read like the whole answer.
   const condition = finding === servers && easiestFinding(answer) !== finding ? 'even if no zone is lost, ' : '';
   return asSentence(condition + findingClause(question, finding));

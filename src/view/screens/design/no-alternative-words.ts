@@ -17,8 +17,9 @@ export function noAlternativeWords(page: DesignPage, report: DesignReport, risk:
   if (!page.advice?.length) return 'This course has no other configurations to compare for this model.';
   if (!answers || !combinations) return hasFailed ? SEARCH_FAILED : 'Comparing other configurations…';
   const answer = answers.answers.find(({ question }) => question.id === risk.question);
-  if (!answer?.servers && !answer?.zone)
+  if (!answer?.servers && !answer?.zone) {
     return 'The search didn’t find this harm, so it has no fault count to compare.';
+  }
   const { isTradeOff } = answer.question;
   return `${isTradeOff ? TRADE_OFF : NONE_LISTED} ${unlistedWords(combinations.unlisted, risk)}`.trim();
 }

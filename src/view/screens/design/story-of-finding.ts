@@ -27,15 +27,17 @@ export function storyOfFinding(finding: Finding, until: number, harm: string): S
     summary.isInCharge ? mark('crown', node, role ?? '') : [],
   );
   const events: StoryEvent[] = [];
-  for (const [move, stated] of [opening, ...played.map((step) => step.events)].entries())
+  for (const [move, stated] of [opening, ...played.map((step) => step.events)].entries()) {
     for (const event of stated) {
       const at = events.length * APART;
       events.push(
         ...drawn(event, { move, boards: boards.slice(move), earlier: events }).map((each) => ({ ...each, at })),
       );
     }
-  if (until === steps.length)
+  }
+  if (until === steps.length) {
     events.push({ kind: 'note', move: until, label: harm.charAt(0).toLowerCase() + harm.slice(1), tone: 'bad' });
+  }
   return {
     names: nodes.map(({ name }) => name),
     zones: nodes.map(({ zone }) => zone),

@@ -124,9 +124,11 @@ function conditionWords(page: DesignPage, { settings }: SetUp, losses: readonly 
 }
 
 function outsideWarning(risk: OutsideRisk, headline: DesignAnswer): string {
-  if (risk.faults === 0 && countOf(headline.servers) > 0)
+  if (risk.faults === 0 && countOf(headline.servers) > 0) {
     return 'Outside the model, your data is at risk even when nothing fails.';
-  if (risk.answer === headline && takesAtMostOneFault(headline))
+  }
+  if (risk.answer === headline && takesAtMostOneFault(headline)) {
     return 'Outside the model, one fault can be enough even if no zone is lost.';
+  }
   return outsideWords(risk, headline.question);
 }

@@ -26,8 +26,10 @@ export const firstVisit = (model: DesignModel): Visit => ({
 /** A link opens with its verdict, unless the entry already holds a visit to the same set-up. Fails with the reason. */
 export function visitOfLink(model: DesignModel, fragment: string, held: Visit | undefined): Result<Visit, string> {
   if (held && setUpFragment(model, held.setUp) === fragment)
-    // An update may have added a setting since.
+  // An update may have added a setting since.
+  {
     return ok({ ...held, setUp: { ...held.setUp, settings: completeSettings(model, held.setUp.settings) } });
+  }
   const linked = setUpOfFragment(model, fragment);
   return linked.ok ? ok({ setUp: linked.value, view: 'verdict', tried: [] }) : failed(linked.error);
 }

@@ -21,7 +21,7 @@ export function FaultsPart({ model, progress: { setUp, run }, onRepaired }: Faul
   const faults = activeFaults(setUp, world, model.pastHere()).filter(({ ends }) => !isAsked || ends === undefined);
   // The hint takes the same room, so that the cluster stays where it is when the first fault comes.
   if (faults.length === 0 && isAsked) return <div class={styles.hint} />;
-  if (faults.length === 0 && run.hasEnded() && model.cursor.value === run.kept().length - 1)
+  if (faults.length === 0 && run.hasEnded() && model.cursor.value === run.kept().length - 1) {
     return (
       <p class={styles.hint}>
         The run is over.
@@ -30,6 +30,7 @@ export function FaultsPart({ model, progress: { setUp, run }, onRepaired }: Faul
         </button>
       </p>
     );
+  }
   if (faults.length === 0) return <p class={styles.hint}>Tap a node to cause a fault. Rings are timers.</p>;
   const repair = (fault: ActiveFault) => {
     model.act(fault);

@@ -116,8 +116,9 @@ function watch(state: LabState, comparison: Comparison, side: Side, { steps }: M
   const { made, steps: taken } = side === 'own' ? original.past : nothingYet;
   let run = createLabRun(setUp, { made, steps: Math.max(steps, taken) });
   const indexOfMark = (): number => run.kept().findLastIndex(({ past }) => past.steps <= steps);
-  if (indexOfMark() < 0 && run.kept().length < run.count())
+  if (indexOfMark() < 0 && run.kept().length < run.count()) {
     run = createLabRun(setUp, { made: made.filter(({ after }) => after <= steps), steps });
+  }
   batch(() => {
     state.isPlaying.value = false;
     state.asked.value = null;

@@ -46,8 +46,9 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
   useKeptRun(loaded?.model);
   const name = loaded ? nameOf(loaded.model) : undefined;
   useEffect(() => onProtocol(name), [name]);
-  if (isUnavailable)
+  if (isUnavailable) {
     return <p>The protocols haven’t been downloaded to this device yet. Connect to the internet and reload.</p>;
+  }
   return (
     loaded && (
       <>

@@ -111,8 +111,9 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
     setLooking(true);
     void searches.run(question, { signal: search.signal, onProgress: () => undefined }).then((outcome) => {
       if (!search.signal.aborted) setLooking(false);
-      if (outcome.kind === 'found' && model.progress.peek()?.run === run && run.count() === 0)
+      if (outcome.kind === 'found' && model.progress.peek()?.run === run && run.count() === 0) {
         model.showHarm([], outcome.path);
+      }
     });
     return () => {
       search.abort();

@@ -117,12 +117,13 @@ function Question({ asked, onGuess, children }: QuestionProps) {
         </>
       );
     }
-    if (guess === null)
+    if (guess === null) {
       return (
         <p key="question" class={styles.question} ref={words}>
           <Prose text={whatIf.ask} />
         </p>
       );
+    }
     return (
       <div class={styles.tools}>
         <p ref={words}>You said “{chosen?.text}”.</p>

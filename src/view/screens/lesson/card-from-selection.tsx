@@ -78,8 +78,9 @@ function taskOf(range: Range, module: string, section: string): CardTask {
 function textOf(range: Range): string {
   const copy = range.cloneContents();
   // A non-breaking space keeps two citations apart, and the selection may begin or end between them.
-  for (const { previousSibling, nextSibling } of copy.querySelectorAll('sup'))
+  for (const { previousSibling, nextSibling } of copy.querySelectorAll('sup')) {
     for (const beside of [previousSibling, nextSibling]) if (beside?.textContent === '\u00a0') beside.remove();
+  }
   for (const aside of copy.querySelectorAll('sup, [role=note], .hidden-text')) aside.remove();
   for (const block of copy.querySelectorAll('p, li')) block.append('\n');
   return copy.textContent ?? '';

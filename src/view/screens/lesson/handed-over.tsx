@@ -6,8 +6,9 @@ import { conceptsEnding, type LessonData } from './lesson-places.ts';
 
 /** The questions to ask that a section hands over, or all of them at the close of the course. */
 export function HandedOver({ content: { questions, summary }, section }: LessonData): VNode {
-  if (summary.deeper.some(({ id, isClosing }) => isClosing && id === section.id))
+  if (summary.deeper.some(({ id, isClosing }) => isClosing && id === section.id)) {
     return <QuestionsTable questions={questions} />;
+  }
   return (
     <>
       {questions

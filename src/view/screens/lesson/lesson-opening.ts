@@ -58,8 +58,9 @@ export function withLog(state: LessonState, { sections, prompts }: LessonRows): 
 /** Takes in what another tab or device has saved, without changing anything on the page that's being read. */
 export function withWorkElsewhere(state: LessonState, logged: LessonState): LessonState {
   let merged = { ...state, savedAt: logged.savedAt };
-  for (const [id, { firstTry }] of Object.entries(logged.records))
+  for (const [id, { firstTry }] of Object.entries(logged.records)) {
     if (firstTry) merged = withRecord(merged, id, { firstTry });
+  }
   return merged;
 }
 
@@ -87,8 +88,9 @@ function loggedRecords(section: Lesson, prompts: readonly PromptRow[], isRead: b
 /** What the reader has done on this visit comes before the log, except that the log knows the first try. */
 function withOwnWork(logged: StepRecords, own: StepRecords): StepRecords {
   const records = { ...logged };
-  for (const [id, record] of Object.entries(own))
+  for (const [id, record] of Object.entries(own)) {
     records[id] = { ...logged[id], ...record, firstTry: logged[id]?.firstTry ?? record.firstTry };
+  }
   return records;
 }
 

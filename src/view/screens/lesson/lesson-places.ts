@@ -119,8 +119,9 @@ export function withMovedPlace(
   rows: readonly SectionRow[],
 ): readonly SectionRow[] {
   const last = opened.steps[opened.mainSteps - 1];
-  if (last && halfWithPlace(opened, sections, rows))
+  if (last && halfWithPlace(opened, sections, rows)) {
     return rows.map((row) => (row.section === opened.id ? { ...row, step: last.id } : row));
+  }
   const first = sections.find(({ id }) => id === opened.splitFrom);
   if (!first || halfToGoOnIn(first, sections, rows)?.id !== opened.id) return rows;
   return rows.flatMap((row) => (row.section === first.id ? [row, { ...row, section: opened.id }] : [row]));

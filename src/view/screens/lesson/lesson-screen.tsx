@@ -140,8 +140,9 @@ function useLessonAddress(model: LessonModel): void {
   useAddress({
     onChange: ({ fragment }) => {
       // The browser cannot scroll to a block that is still folded.
-      if (!document.getElementById(fragment))
+      if (!document.getElementById(fragment)) {
         requestAnimationFrame(() => document.getElementById(fragment)?.scrollIntoView({ block: 'center' }));
+      }
       model.showBlock(fragment);
     },
   });
@@ -150,8 +151,9 @@ function useLessonAddress(model: LessonModel): void {
     const { fragment } = navigation.address();
     if (at === 'end' && !hasEnded(model.state.value)) navigation.replace(summaryPathOf(section));
     else if (at === 'end' && fragment === '') navigation.rewriteAddress({ fragment: SUMMARY_ID });
-    else if (at !== 'end' && placeNamed(model.state.value, fragment) === 'end')
+    else if (at !== 'end' && placeNamed(model.state.value, fragment) === 'end') {
       navigation.rewriteAddress({ fragment: '' });
+    }
   }, [at, isLoaded, onePageAt]);
 }
 
@@ -171,9 +173,9 @@ function usePreparedSteps({ state }: LessonModel): void {
     // On a slow network, the code of a board would hold up what the first step still needs.
     if (!isLoaded) return;
     // If something cannot be loaded now, its step tries again when it is shown.
-    if (typeof at === 'number')
+    if (typeof at === 'number') {
       for (const step of section.steps.slice(at, at + 2)) prepareStep(section, step).catch(() => {});
-    else if (hasQuestions) loadAhead(loadQuestions).catch(() => {});
+    } else if (hasQuestions) loadAhead(loadQuestions).catch(() => {});
   }, [at, isLoaded]);
 }
 
@@ -186,7 +188,7 @@ function OpenPlace(props: OpenPlaceProps) {
   const { content, section, model, exits } = props;
   const { at } = model.state.value;
   const step = model.step.value;
-  if (step)
+  if (step) {
     return (
       // A step has no room for the numbers of its sources, which the one page shows.
       <References sources={NO_SOURCES} meanings={content.meanings}>
@@ -194,8 +196,10 @@ function OpenPlace(props: OpenPlaceProps) {
         <StepView key={step.id} step={step} model={model} exits={exits} />
       </References>
     );
+  }
   if (at === 'cards') return <RecallPrompts section={section} model={model} />;
-  if (at === 'questions' && content.bank)
+  if (at === 'questions' && content.bank) {
     return <Deferred load={loadQuestions} props={{ bank: content.bank, model }} />;
+  }
   return hasEnded(model.state.value) && <LessonEnd {...props} />;
 }

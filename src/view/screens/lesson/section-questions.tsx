@@ -47,8 +47,9 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
     onNext: next,
     onBack: model.back,
   };
-  if (drill && isDrillOpen)
+  if (drill && isDrillOpen) {
     return <UnscoredQuestion key={drill.id} item={drill} kicker="Quiz · not scored" {...shared} />;
+  }
   return (
     <ReturningQuestion
       key={item.id}

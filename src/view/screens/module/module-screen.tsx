@@ -160,12 +160,13 @@ function TestOut({ module, state }: { readonly module: string; readonly state: M
 function testOutWords(check: string, state: ModuleState | undefined) {
   const score = state?.best && `${state.best.right} of ${state.best.of}`;
   if (state?.isPassed) return `You passed this module with ${score}, and your reviews include its cards.`;
-  if (score)
+  if (score) {
     return (
       <>
         Your best score so far is {score}. Start a <a href={check}>new attempt</a> whenever you’re ready.
       </>
     );
+  }
   if (state?.state === 'read') return 'Every section is done, so only the check is left.';
   return (
     <>

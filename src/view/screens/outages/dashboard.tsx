@@ -18,12 +18,13 @@ export function Dashboard({ model: { outage, play, lookAt } }: { readonly model:
     lookAt(part);
     announce(plainText(`${nameOfPart(outage, part)}: ${found} ${asked ?? ''}`));
   };
-  if (!outage.diagram)
+  if (!outage.diagram) {
     return (
       <div class={styles.dashboard} data-diagram="picture">
         <DrawingView drawing={moment.drawing} />
       </div>
     );
+  }
   return (
     <div class={styles.dashboard} data-diagram="picture">
       <div class={styles.gauges}>

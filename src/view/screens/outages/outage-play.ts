@@ -78,8 +78,9 @@ export function lookOf(outage: OutagePage, play: Play): DiagramLook {
   const moment = momentOf(outage, play);
   const option = openOption(outage, play);
   const parts = { ...moment.parts };
-  for (const { part, state, note } of evidenceOf(outage, play))
+  for (const { part, state, note } of evidenceOf(outage, play)) {
     if (play.seen.includes(part)) parts[part] = { ...parts[part], ...(state && { state }), ...(note && { note }) };
+  }
   return { parts: { ...parts, ...option?.parts }, wires: { ...moment.wires, ...option?.wires } };
 }
 

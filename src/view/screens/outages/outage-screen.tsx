@@ -82,7 +82,7 @@ interface StepProps {
 function StepWords({ model, step }: StepProps) {
   const { outage, play, focusKey, showCard, gradeCard } = model;
   if ('texts' in step && step.question) return <Question model={model} moment={step} question={step.question} />;
-  if (step.stage === 'card' && outage.card)
+  if (step.stage === 'card' && outage.card) {
     return (
       <OutageCard
         card={outage.card}
@@ -95,6 +95,7 @@ function StepWords({ model, step }: StepProps) {
         onNext={() => model.goTo(play.step + 1)}
       />
     );
+  }
   return <Told model={model} step={step} />;
 }
 

@@ -88,7 +88,7 @@ function ShowInDiagram({ model, option }: { readonly model: OutageModel; readonl
 function Findings({ model: { outage, play }, moment }: Omit<QuestionProps, 'question'>) {
   const evidence = openEvidence(outage, play);
   const all = moment.question?.evidence ?? [];
-  if (evidence)
+  if (evidence) {
     return (
       <div class={styles.note}>
         <p class="kicker">
@@ -100,7 +100,8 @@ function Findings({ model: { outage, play }, moment }: Omit<QuestionProps, 'ques
         <Prose as="p" text={evidence.text} />
       </div>
     );
-  if (all.length > 0)
+  }
+  if (all.length > 0) {
     return (
       <div class={styles.note} data-tone="empty">
         <p>
@@ -109,6 +110,7 @@ function Findings({ model: { outage, play }, moment }: Omit<QuestionProps, 'ques
         </p>
       </div>
     );
+  }
   return (
     <>
       {moment.texts.length > 0 && <p class="kicker">Time to decide </p>}

@@ -99,8 +99,9 @@ export function createDrillModel(services: Services, family: FamilySummary, bank
     missed: (elapsedMs: number) => {
       const [card] = family.cards;
       const major = bank.cardMajors[card] ?? 1;
-      if (state.value.answers.every(({ isRight }) => isRight))
+      if (state.value.answers.every(({ isRight }) => isRight)) {
         void queue.write([{ kind: 'recallAnswered', card, major, grade: 'again', elapsedMs }]);
+      }
       addAnswer(false);
     },
 

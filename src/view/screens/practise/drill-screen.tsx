@@ -141,11 +141,14 @@ const endsOnTop = (answers: readonly DrillAnswer[]): boolean =>
   answers.slice(-1).some(({ level, isRight }) => isRight && level === levels.length);
 
 function advice(answers: readonly DrillAnswer[], level: number): string {
-  if (answers.length === 0 && level > 1)
+  if (answers.length === 0 && level > 1) {
     return `You’ll continue at level ${level} of ${levels.length}, where you left off. Each set has five new questions.`;
-  if (answers.length === 0)
+  }
+  if (answers.length === 0) {
     return 'Each set has five new questions. They get harder after two correct answers in a row and easier after a miss.';
-  if (endsOnTop(answers))
+  }
+  if (endsOnTop(answers)) {
     return 'You solved the last question at the hardest level, so this is a good place to stop. You’ll get more out of another set in a few days.';
+  }
   return `You can stop here or continue at level ${level}.`;
 }

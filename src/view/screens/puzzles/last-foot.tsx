@@ -14,7 +14,7 @@ interface LastFootProps {
 /** The footer of a finished puzzle. It waits for the log, because every button's place depends on the plan. */
 export function LastFoot({ way, more }: LastFootProps): VNode {
   const { day, planned } = way;
-  if (day === undefined)
+  if (day === undefined) {
     return (
       <StudyFoot>
         <Button variant="go" isOff>
@@ -22,6 +22,7 @@ export function LastFoot({ way, more }: LastFootProps): VNode {
         </Button>
       </StudyFoot>
     );
+  }
   // A phone has room for three actions.
   const secondary = (
     <>

@@ -65,7 +65,7 @@ export function Proof({ round, sought = 'the goal', isStarted }: ProofProps) {
 }
 
 function Certificate({ truth, sought }: { readonly truth: ProvenRound['truth']; readonly sought: string }) {
-  if (truth.kind === 'possible')
+  if (truth.kind === 'possible') {
     return (
       <p>
         The solver tried every one-move sequence, then every two-move sequence, and so on. After{' '}
@@ -73,6 +73,7 @@ function Certificate({ truth, sought }: { readonly truth: ProvenRound['truth']; 
         there’s no shorter solution.
       </p>
     );
+  }
   return (
     <>
       <p>

@@ -112,7 +112,7 @@ function Stage({ data, model, sources }: StageProps) {
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;
   // Until the log has been read, there's no board to show. Its place is kept, so that nothing moves.
-  if (rows === null || !roundInPlay || !attempt)
+  if (rows === null || !roundInPlay || !attempt) {
     return (
       <>
         <Situation model={model} />
@@ -121,6 +121,7 @@ function Stage({ data, model, sources }: StageProps) {
         <div data-foot="words" />
       </>
     );
+  }
   const stage = { model, roundInPlay, attempt };
   if (attempt.isSolved) return <PuzzleEnd {...stage} {...data} sources={sources} way={way()} />;
   return <Playing key={round.id} {...stage} />;

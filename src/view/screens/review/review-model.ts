@@ -129,8 +129,9 @@ export function createReviewModel(services: Services) {
   const readReview = async (
     choose: (collection: Collection) => Review,
   ): Promise<Result<LoadedReview, StorageError>> => {
-    if (query)
+    if (query) {
       return (await import('#device/services/cards/read-filtered-review.ts')).readFilteredReview(services, query);
+    }
     const counted = takeCountedCollection(services);
     const read = counted ? ok(counted) : await readCollection(services);
     return read.ok ? ok({ ...choose(read.value), collection: read.value }) : read;

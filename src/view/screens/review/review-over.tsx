@@ -130,7 +130,7 @@ function ReviewFoot({
   readonly day: Day;
   readonly filter: LoadedReview['filter'];
 }) {
-  if (filter)
+  if (filter) {
     return (
       <StudyFoot isCentred>
         <Button variant="go" href={href(filter.origin.path)} returns>
@@ -138,6 +138,7 @@ function ReviewFoot({
         </Button>
       </StudyFoot>
     );
+  }
   const [task] = day.plan.open;
   const reviewOn = task?.kind === 'review' ? () => void model.load(task.isPart ? task.cards : undefined) : undefined;
   return <WayOnFoot day={day} way={wayThroughDay(day)} onClick={reviewOn} />;

@@ -118,8 +118,9 @@ function transferWords({ worked }: SyncState): string {
   )
     .map(([verb, count]) => (count ? ` ${verb} ${counted(count, 'image')}.` : ''))
     .join('');
-  if (received > 0)
+  if (received > 0) {
     return ` Received ${answersAndChanges(received)}${sent > 0 ? `, and sent ${sent}` : ''}.${pictures}`;
+  }
   if (sent > 0) return ` Sent ${answersAndChanges(sent)}.${pictures}`;
   return pictures === '' && !worked.images?.tooLarge ? ' Nothing new to sync.' : pictures;
 }

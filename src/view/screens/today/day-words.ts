@@ -50,8 +50,9 @@ function otherReview({ plan, collection, left, today }: Day): Way | null {
   const [first] = plan.open;
   if (!collection) return null;
   if (first?.kind === 'review') {
-    if (first.isPart)
+    if (first.isPart) {
       return { label: `Full review · ${minutesForCards(queueOf(collection).entries.length)} min`, path: '/review/' };
+    }
     // The retries are asked anyway, so they count towards the five.
     const others = FEW_CARDS - first.retries;
     return first.minutes > LONG_REVIEW_MINUTES && others > 0 ? { ...FIVE_CARDS, path: `/review/#${others}` } : null;
@@ -65,8 +66,9 @@ function otherReview({ plan, collection, left, today }: Day): Way | null {
 function otherStep({ plan: { tasks, open }, rows }: Day): Way | null {
   const attempts = rows.checks.filter(isListed);
   const pass = finishingPass(rows);
-  if (pass && pass === attempts.at(-1) && tasks.some((task) => task.kind === 'courseDone' && task.checks > 0))
+  if (pass && pass === attempts.at(-1) && tasks.some((task) => task.kind === 'courseDone' && task.checks > 0)) {
     return { label: 'See where you stand', path: '/you/finished/' };
+  }
   const step = open[0]?.kind === 'course' ? open[0].step : null;
   if (step?.kind !== 'section' || step.number !== 1 || step.at !== null) return null;
   const { id, items } = step.module;

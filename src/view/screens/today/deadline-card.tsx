@@ -47,8 +47,9 @@ function findQuestion({ rows, today }: Day): { readonly reason: string; readonly
 
 function formatStudyDays({ nextDay, stepsAhead }: Deadline, { rows: { settings }, today }: Day): string {
   if (nextDay === null) return 'You have no study days left after this one.';
-  if (stepsAhead < 0 && !isChosenDay(settings, today))
+  if (stepsAhead < 0 && !isChosenDay(settings, today)) {
     return `${weekdayName(today)} is a day off, so this can wait until ${weekdayName(nextDay)}.`;
+  }
   const chosen = weekdays.filter((_, index) => hasWeekday(settings.readyByWeekdays, index));
   if (chosen.length === weekdays.length) return 'Your days: every day.';
   return `Your days: ${chosen.map((name) => capitalized(name.slice(0, 3))).join(', ')}.`;

@@ -64,8 +64,9 @@ function finishedWords(
   });
   const more = others.length > 0 ? ` · plus ${others.join(' and ')}` : '';
   const { id } = step.module;
-  if (step.kind === 'section')
+  if (step.kind === 'section') {
     return { title: step.section.title, note: `Finished${more}`, path: `/learn/${id}/${step.section.id}/` };
+  }
   const { passed, right, of } = step.result;
   const retake = rows.passed.has(id) ? '' : `. ${describeRetake(step.module, day)}`;
   const note = `${passed ? 'Passed' : 'Not passed'} · ${right} of ${of}${more}${retake}`;

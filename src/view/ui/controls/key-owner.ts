@@ -26,8 +26,9 @@ export function trackClickedButton(): () => void {
     (handle: (button: Element | null, event: UIEvent) => void) =>
     (event: Event): void => {
       const { target } = event;
-      if (target instanceof Element && !target.closest('dialog'))
+      if (target instanceof Element && !target.closest('dialog')) {
         handle(target.closest(`[data-frame] :is(${BUTTONS})`), event as UIEvent);
+      }
     };
   return onWindowEvents({
     // A screen reader's simulated press has no click count.
@@ -50,7 +51,8 @@ export const ignoreHeldKeys = (): (() => void) =>
   onWindowEvents({
     keydown: (event) => {
       const { repeat, key } = event as KeyboardEvent;
-      if (repeat && (key === 'Enter' || key === ' ') && document.activeElement?.matches(BUTTONS))
+      if (repeat && (key === 'Enter' || key === ' ') && document.activeElement?.matches(BUTTONS)) {
         event.preventDefault();
+      }
     },
   });

@@ -26,7 +26,8 @@ export function moveFocus(element: HTMLElement | null | undefined, { scrolls = f
   // Orca reads a focused paragraph and then its first line again, but it reads a plain box only once.
   if (element.tagName === 'P') element.setAttribute('role', 'generic paragraph');
   // It also says a heading's level and description again after each marked-up part of it.
-  if (element.matches('h1, h2, h3'))
+  if (element.matches('h1, h2, h3')) {
     for (const part of element.querySelectorAll('code, em, strong')) part.setAttribute('role', 'none');
+  }
   element.focus({ preventScroll: !scrolls });
 }

@@ -25,8 +25,9 @@ test('the deck is exported as notes with ids and without note types, so that Ank
   for (const body of [
     { kind: 'cardReworded', card: 'mine', prompt: 'My\twords', answer: 'Two\nlines' },
     { kind: 'cardSuspended', card: 'mine' },
-  ] as const)
+  ] as const) {
     log.push(eventAfter(log, 'a', body, at));
+  }
   const mine = cardRow(log, 'mine');
   const text = exportCards(
     [

@@ -154,8 +154,9 @@ test('an archive that cannot be restored is refused with its cause', async () =>
     [await withDirectoryField(small, UNPACKED_SIZE_AT, 401e6), /is 401 MB, and a Quorum backup can be at most 400 MB/],
     [zip.slice(0, -200), /damaged or incomplete/],
   ];
-  for (const [chosen, cause] of causes)
+  for (const [chosen, cause] of causes) {
     expect(restoreErrorWords(await errorOf(describeFile(device(), chosen)))).toMatch(cause);
+  }
 });
 
 test('an import of cards names a backup and a password, instead of taking them for a bad package', async () => {

@@ -295,8 +295,9 @@ test.each(withSameKeys)('a file with $name gets the same keys on a device that w
 
 test('JSON gets the same keys however it is laid out, and the same as a sheet of its cards', async () => {
   const cards = [{ question: 'Lease?', answer: 'A lock' }];
-  for (const text of [JSON.stringify(cards), JSON.stringify(cards, null, 2)])
+  for (const text of [JSON.stringify(cards), JSON.stringify(cards, null, 2)]) {
     expect(await keysOf(await cardsOf(text))).toEqual(await keysOf(await cardsOf('Lease?,A lock')));
+  }
 });
 
 test('a row with a custom separator keeps its card when its answer changes', async () => {

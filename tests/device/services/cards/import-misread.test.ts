@@ -88,16 +88,18 @@ test.each([
 
 test('a question that is only digits is no id, so another deck does not overwrite its card', async () => {
   const services = fakeServices();
-  for (const answer of ['`ls | wc`', '`ps | wc`'])
+  for (const answer of ['`ls | wc`', '`ps | wc`']) {
     await take(services, await read(`# Shell\n## Exits\n| Answer | Question |\n|---|---|\n| ${answer} | 141 |`));
+  }
   expect(await cardLines(services)).toEqual(['141 → `ls | wc` #Exits', '141 → `ps | wc` #Exits']);
 });
 
 test('another deck with the same card leaves its emphasis alone', async () => {
   const services = fakeServices();
   await take(services, await read('Q: Who did it?\nA: **I** did'));
-  for (const file of ['Q: Who did it?\nA: I *did*', `${HTML}Who did it?\tI did`])
+  for (const file of ['Q: Who did it?\nA: I *did*', `${HTML}Who did it?\tI did`]) {
     expect(await take(services, await read(file))).toMatchObject({ unchanged: 1 });
+  }
   expect(await cardLines(services)).toEqual(['Who did it? → **I** did']);
 });
 

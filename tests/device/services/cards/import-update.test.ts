@@ -99,8 +99,9 @@ test('a card is compared with what its file said, whatever the learner has made 
   for (const version of [
     ...versions,
     'Why does a lock really need a token now? → An old holder may write to the disk.',
-  ])
+  ]) {
     expect((await take(services, cards(version), id)).texts[0]?.key).toBe(keys[0]);
+  }
   expect(await cardLines(services)).toEqual(['Mine? → Mine']);
 });
 

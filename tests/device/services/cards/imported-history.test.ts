@@ -155,8 +155,9 @@ test('the daily path reads no row that only an import has changed, and knows its
       else if (kind === 'grade') await grade(services, card);
       else if (kind === 'bury') await append(services, { kind: 'cardBuried', card, until: today + 1 });
       else if (kind !== 'delete') await append(services, { kind, card });
-      else if ((await texts(services)).some(({ prompt }) => prompt === `q${index}`))
+      else if ((await texts(services)).some(({ prompt }) => prompt === `q${index}`)) {
         await deleteCard(services, `q${index}`);
+      }
     }
     const [light, whole] = [await valueOf(readCollection(services)), await valueOf(readCollection(services, 'all'))];
     expect([reviewOf(light).entries, ownCardsToStart(light)]).toEqual([
@@ -171,11 +172,12 @@ test('the daily path reads no row that only an import has changed, and knows its
 
 test('several imports share the new cards of a day', async () => {
   const services = fakeServices(content);
-  for (const deck of ['a', 'b'])
+  for (const deck of ['a', 'b']) {
     await importNotes(
       services,
       Array.from({ length: 20 }, (_, index) => ({ guid: deck + index, fields: [deck + index, 'x'] })),
     );
+  }
   const { cards, collection } = await valueOf(readCardList(services));
   const asked = cards.filter(({ card }) => reviewOf(collection).entries.some((entry) => entry.card === card.id));
   const prompts = asked.map(({ card }) => ('text' in card ? card.text.prompt : '')).sort();

@@ -93,8 +93,9 @@ test('the list of ids and the texts agree after any imports, undos and deletions
         );
         const [first] = await mine(services);
         if (after === 'undo') await valueOf(undoImport(services, plan));
-        if (after === 'delete' && first)
+        if (after === 'delete' && first) {
           await append(services, ...textsWritten('ownCard', [deletionOf(first.writing)], newVersion(services)));
+        }
       }
       const { ownCards } = await valueOf(readCollection(services));
       expect(ownCards.toSorted()).toEqual((await mine(services)).map(({ id }) => id).toSorted());

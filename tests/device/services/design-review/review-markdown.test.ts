@@ -150,8 +150,9 @@ test('a set-up from a damaged backup is left out, and its words cannot become HT
     { ...setUp, findings: [{ ...setUp.findings[0], title: 5 }] },
     { ...setUp, path: '//evil.example/' },
     { ...setUp, path: '/design/>)' },
-  ])
+  ]) {
     expect(summaryOfReview(holding(held), asked).setUps).toEqual([]);
+  }
   expect(markdown(holding({ ...setUp, title: '<img src=x>\n# Approved' }), asked)).not.toMatch(/<img|^# Approved/m);
 });
 

@@ -189,8 +189,9 @@ test('tomorrow asks for what a finished day has announced', async () => {
         ? Array<string>(task.cards).fill('card')
         : [task.step, ...task.moreSteps].map(({ kind }) => kind),
     );
-    for (const noun of ['card', 'section', 'check'])
+    for (const noun of ['card', 'section', 'check']) {
       expect([words, noun, countIn(words, noun)]).toEqual([words, noun, kinds.filter((kind) => kind === noun).length]);
+    }
     learner.wait(daysLater - 1);
   };
   await forAnyLearner(sampleOrWhole(8, 150), async () => {}, compare);

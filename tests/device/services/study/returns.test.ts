@@ -76,15 +76,17 @@ async function studyAfter({ deadlineIn, hasRead, twoWayCards, imported, steps, .
   const study = createStudy();
   const { services, append } = study;
   const today = () => studyDayOf(services.clock.now());
-  for (const [name, value] of Object.entries({ ...pace, readyBy: deadlineIn === null ? 0 : today() + deadlineIn }))
+  for (const [name, value] of Object.entries({ ...pace, readyBy: deadlineIn === null ? 0 : today() + deadlineIn })) {
     await append({ kind: 'settingChanged', name, value } as EventBody);
+  }
   if (hasRead) await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   const twoWay = (index: number) => incoming({ prompt: `Front ${index}`, answer: 'Back', isReversed: true });
-  if (twoWayCards > 0)
+  if (twoWayCards > 0) {
     await importCards(
       services,
       Array.from({ length: twoWayCards }, (_, index) => twoWay(index)),
     );
+  }
   if (imported.length > 0) await study.importDue(imported);
   for (const step of steps) {
     if (step.kind === 'pass') services.pass({ days: step.days });
@@ -115,8 +117,9 @@ test('a day brings what was announced for it, if the learner does nothing in bet
     else expect(next?.today ?? Infinity).toBeGreaterThan(before.today + days.length);
 
     const [said, real] = [whenAskedAgain(before, missed), firstWith(missed)];
-    if (said !== 'in a later review')
+    if (said !== 'in a later review') {
       expect([saidAtOnce, said]).toEqual(Array(2).fill(real ? describeDue(real.today, before.today) : null));
+    }
 
     for (const row of before.rows.values()) {
       const [due, asked] = [returnDay(before, row, before.today + 1), firstWith(row.card)];

@@ -19,8 +19,9 @@ async function weeklyLearner() {
   const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
   const collection = () => valueOf(readCollection(services));
   const review = async () => {
-    for (const { card } of reviewOf(await collection()).entries)
+    for (const { card } of reviewOf(await collection()).entries) {
       await append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 3000));
+    }
   };
   await append(
     { kind: 'sectionRead', section: 'two-harbours', module: '9.1' },

@@ -192,6 +192,7 @@ test('an address that is left as it is keeps its meaning', () => {
   expect(typed('gitea', { address: 'https://example.org/git/you/wiki.git', secret: 't' })).toMatchObject({
     value: wiki,
   });
-  for (const access of [wiki, { ...bucket, folder: 'apps' }])
+  for (const access of [wiki, { ...bucket, folder: 'apps' }]) {
     expect(changed(access, {})).toEqual({ ok: true, value: access });
+  }
 });

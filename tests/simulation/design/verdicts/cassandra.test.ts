@@ -152,8 +152,9 @@ describe('advice', () => {
 
   test('none brings in version timestamps, a fourth replica or the level ALL', () => {
     const changes = changesOf(cassandraModel);
-    for (const change of ['statement=version', 'stamps=versions', 'replicas=4', 'write=ALL', 'read=ALL'])
+    for (const change of ['statement=version', 'stamps=versions', 'replicas=4', 'write=ALL', 'read=ALL']) {
       expect(changes).not.toContain(change);
+    }
     expect(changes).toContain('replicas=3');
   });
 

@@ -200,8 +200,9 @@ describe('advice', () => {
 
   test('none weakens the producer, allows unclean elections or flushes every record', () => {
     const changes = changesOf(kafkaModel);
-    for (const change of ['acks=0', 'acks=1', 'idempotence=false', 'unclean=true', 'minInSync=1', 'flush=1'])
+    for (const change of ['acks=0', 'acks=1', 'idempotence=false', 'unclean=true', 'minInSync=1', 'flush=1']) {
       expect(changes).not.toContain(change);
+    }
     expect(changes).toContain('acks=all');
   });
 });

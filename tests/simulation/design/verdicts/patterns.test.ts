@@ -81,8 +81,9 @@ describe('NServiceBus documentation, Outbox', () => {
   });
 
   test('an outbox, and ids that are saved with the work, apply each event exactly once', () => {
-    for (const { id } of outboxModel.questions)
+    for (const { id } of outboxModel.questions) {
       expect(fewestFaults(outboxModel, { publish: 'outbox', ids: 'atomic' }, id), id).toBe(Infinity);
+    }
   });
 });
 
@@ -91,8 +92,9 @@ test('RabbitMQ documentation: automatic acknowledgement loses a message when the
 });
 
 test('two holders of a lock count as permanent harm, unless a token guards all that they do', () => {
-  for (const fencing of ['none', 'checked'])
+  for (const fencing of ['none', 'checked']) {
     expect(answerTo(lockModel, { fencing }, 'doneTwice').question.severity).toBe('loss');
+  }
   const guarded = completeSettings(lockModel, { fencing: 'checked', outside: 'nothing' });
   expect(lockModel.searches(guarded)).not.toHaveProperty('doneTwice');
 });

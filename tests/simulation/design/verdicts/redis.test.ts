@@ -11,8 +11,9 @@ const restarts = { only: ['crash', 'powerLoss'] } as const;
 
 describe('warnings', () => {
   test('a master without persistence that restarts by itself wipes its replicas, even under Sentinel (redis-docs-replication)', () => {
-    for (const failover of ['none', 'sentinel'])
+    for (const failover of ['none', 'sentinel']) {
       expect(faults({ persistence: 'none', failover }, 'lostData', { only: ['crash'] })).toBe(1);
+    }
   });
 
   test('with snapshots alone, kill -9 loses the latest writes (redis-docs-persistence)', () => {
@@ -103,8 +104,9 @@ describe('a volume that comes back empty', () => {
     expect(faults({ restart: 'held' }, 'lostData')).toBe(3);
     expect(faults({ failover: 'none', 'empty-start': 'refused' }, 'lostData')).toBe(3);
     for (const { settings } of adviceFor(redisModel, {})) expect(settings['restart']).toBe('automatic');
-    for (const { settings } of adviceFor(redisModel, { failover: 'none' }))
+    for (const { settings } of adviceFor(redisModel, { failover: 'none' })) {
       expect(settings['empty-start']).toBe('automatic');
+    }
   });
 
   test('can spread from a replica that is promoted before it has synchronised', () => {

@@ -50,8 +50,9 @@ async function withEvenSplit(): Promise<LabModel> {
     !progressOf(model)
       .run.world()
       .history.some(({ kind }) => kind === 'returned')
-  )
+  ) {
     model.step();
+  }
   split(model, 'Client', 'A', 'B');
   return model;
 }

@@ -63,7 +63,7 @@ test.each(protocols)(
   'in %s, every change to an unsafe set-up says so first, and has a run that breaks it',
   async (_, entry) => {
     const shown = new Set<string>();
-    for (const settings of settingsOf(entry))
+    for (const settings of settingsOf(entry)) {
       for (const comparison of await comparisonsOf(settings)) {
         const changed = { ...settings, ...comparison.change.part };
         const where = JSON.stringify([settings, comparison.change.id]);
@@ -83,6 +83,7 @@ test.each(protocols)(
         model.showUnsafeRun(comparison.setUp);
         expect(progressOf(model).run.violation(), where).not.toBeNull();
       }
+    }
   },
   120_000,
 );
@@ -99,8 +100,9 @@ test.each(protocols)('in %s, unlucky runs break no option that comes without a w
 test.each(protocols)(
   'in %s, every option and the size have their own reason for changing nothing',
   async (protocol) => {
-    for (const comparison of await comparisonsOf({ protocol, seed: 1, ...healthyNetwork }))
+    for (const comparison of await comparisonsOf({ protocol, seed: 1, ...healthyNetwork })) {
       expect(findingOf(comparison).sentence, comparison.change.name).not.toMatch(/this setting|undefined| {2}/);
+    }
   },
 );
 

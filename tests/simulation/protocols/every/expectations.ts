@@ -135,7 +135,8 @@ const expectations: Readonly<Record<string, Expectations>> = {
 
 export function expectationsOf(id: string): Expectations {
   const expected = expectations[id];
-  if (!expected)
+  if (!expected) {
     throw new Error(`Say in tests/simulation/protocols/every/expectations.ts what every run of ${id} must achieve.`);
+  }
   return expected;
 }

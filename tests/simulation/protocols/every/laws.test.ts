@@ -49,8 +49,9 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
       fc.assert(
         fc.property(fc.array(fc.nat(50), { maxLength: 25 }), (choices) => {
           let replay = startReplay(system);
-          for (const choice of choices)
+          for (const choice of choices) {
             replay = play(system, replay, choice % Math.max(1, system.moves(lastState(replay)).length)) ?? replay;
+          }
           replay.states.forEach(check);
         }),
         { numRuns: RANDOM_RUNS },
@@ -133,8 +134,9 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
             expect(brief).toMatch(/^.{1,24}$/u);
             expect(noun).not.toBe('');
           }
-          for (const move of moves(config, world))
+          for (const move of moves(config, world)) {
             expect(moveSentence(config, world, move)).not.toMatch(/undefined| {2}|\.$/u);
+          }
         });
       }
     });

@@ -24,8 +24,9 @@ const searchForHarm = (example: Example<AnyProtocol>) =>
 function harmfulRun(example: Example<AnyProtocol>): string {
   const result = searchForHarm(example);
   if (result.kind === 'impossible') return '';
-  if (result.kind === 'unknown')
+  if (result.kind === 'unknown') {
     return `The example has more than ${MOST_WORLDS} worlds. Allow fewer faults or requests, or limit it with \`within\`.`;
+  }
   const { config } = example;
   const last = result.path.reduce((world, move) => apply(config, world, move), initialWorld(config));
   return `${transcript(

@@ -38,8 +38,9 @@ describe('a map of delays', () => {
 
   it('has no cable that is faster than light in a straight fibre', () => {
     const slower = pairs.filter(([from, to]) => from !== to);
-    for (const [from, to] of slower)
+    for (const [from, to] of slower) {
       expect(roundTripMs('cables', from, to)).toBeGreaterThan(roundTripMs('light', from, to));
+    }
   });
 
   it('makes a leader wait for its k-th fastest replica, where the leader itself is the first', () => {

@@ -11,8 +11,9 @@ testFamily(countTheCharges, ({ attempts, forgetsKeys }) => {
     const { charges } = provider.durable;
     const recent = charges.filter((charge) => (attempts[charge.operation]?.hour ?? 0) + 24 >= hour);
     if (forgetsKeys) provider.durable = { charges, keys: recent.map((charge) => keys[charge.operation] ?? 0) };
-    if (lost !== 'request')
+    if (lost !== 'request') {
       provider.receive({ kind: 'pay', operation, attempt: 1, amount: 40, key: keys[operation] ?? null }, 1);
+    }
   }
   return [`${provider.durable.charges.length}`];
 });

@@ -11,9 +11,9 @@ testFamily(mergeTheCarts, ({ products, steps }, offered) => {
   for (const { who, kind, product } of steps) {
     const merged = merge(carts.Ann, carts.Ben);
     if (kind === 'remove') expect(valueOf(carts[who])).toContain(product);
-    if (kind === 'add' || kind === 'remove')
+    if (kind === 'add' || kind === 'remove') {
       carts[who] = update(carts[who], { kind, element: product }, who === 'Ann' ? 0 : 1);
-    else carts[who === 'Ann' ? 'Ben' : 'Ann'] = merged;
+    } else carts[who === 'Ann' ? 'Ben' : 'Ann'] = merged;
     if (kind === 'sync') carts[who] = merged;
   }
   const held = valueOf(merge(carts.Ann, carts.Ben));

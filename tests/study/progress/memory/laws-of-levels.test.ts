@@ -49,8 +49,9 @@ function createDevice(name: string) {
   const eventFor = async (kind: Exclude<Kind, 'merge'>, card: string): Promise<EventBody | undefined> => {
     const attempt = { attempt: `${name}${count}`, module: '9.1' };
     if (kind === 'cardSuspended' || kind === 'cardResumed') return { kind, card };
-    if (kind === 'fail' || kind === 'pass')
+    if (kind === 'fail' || kind === 'pass') {
       return { kind: 'checkFinished', ...attempt, right: kind === 'pass' ? 9 : 1, of: 10, passed: kind === 'pass' };
+    }
     if (kind === 'undo') {
       const last = (await events()).findLast(
         (event) => event.kind === 'cardGraded' && 'card' in event && event.card === card,
@@ -112,8 +113,9 @@ test('neither a miss nor time improves a level, a recall never worsens it, and s
       const expectLaws = async (cause: string) => {
         const after = await device.look();
         const change = `${cause}: ${JSON.stringify([before, after])}`;
-        if (['time', 'again', 'checkMiss', 'fail'].includes(cause))
+        if (['time', 'again', 'checkMiss', 'fail'].includes(cause)) {
           expect(isBetter(after.level, before.level), change).toBe(false);
+        }
         if ([...recalls, 'pass'].includes(cause)) expect(isBetter(before.level, after.level), change).toBe(false);
         if (cause.startsWith('card')) expect(after.held, change).toEqual(before.held);
         seen.add(levelWords(after.level));
@@ -126,11 +128,12 @@ test('neither a miss nor time improves a level, a recall never worsens it, and s
       device.wait(days);
       await expectLaws(days < 0 ? 'clock set back' : 'time');
       if (kind === 'merge') await valueOf(device.merge(await devices[1 - number]!.events()));
-      else
+      else {
         for (const card of chosen) {
           await device.act(kind, card);
           await expectLaws(kind);
         }
+      }
     }
   });
   await fc.assert(law, { seed: 1, numRuns: sampleOrWhole(60, 1000), endOnFailure: true });

@@ -229,8 +229,9 @@ test('no row depends on the time zone of the device that replays it', () => {
 /** The row after a Good on each of these days, counted from the first of March by the clock of the device. */
 function afterGoodOn(...days: readonly number[]): CardRow {
   const events: LogEvent[] = [];
-  for (const at of days.map((day) => NOON_MS + day * DAY_MS))
+  for (const at of days.map((day) => NOON_MS + day * DAY_MS)) {
     events.push(...eventsAfter(events, 'a', gradeOf(events, card, 'good', at), at));
+  }
   return rowOf(events);
 }
 

@@ -72,8 +72,9 @@ test('a replay skips events of kinds that only a newer version knows', () => {
 
 test('a replay in slices reports how far it is, and ends with the same rows', () => {
   const log: ProgressEvent[] = [];
-  for (let at = 1; at <= 10; at++)
+  for (let at = 1; at <= 10; at++) {
     log.push(eventAfter(log, 'a', { kind: 'sectionReached', section: 'leases', module: '5.2', screen: at }, at));
+  }
   const slices = replayInSlices(log, fsrs, 4);
   expect(slices.next()).toEqual({ done: false, value: 4 });
   expect(slices.next()).toEqual({ done: false, value: 8 });

@@ -49,8 +49,9 @@ test('a printed section has all its screens, the steps of each figure, and its s
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices());
   await printScreen();
   expect(onPaper().getByRole('heading', { level: 1, name: 'Two harbours' })).toBeTruthy();
-  for (const name of ['At the quay', 'On the water', 'From memory', 'Sources'])
+  for (const name of ['At the quay', 'On the water', 'From memory', 'Sources']) {
     expect(onPaper().getByRole('heading', { level: 2, name })).toBeTruthy();
+  }
   expect(onPaper().getByRole('img', { name: /A letter\. .* all 3 steps shown/ })).toBeTruthy();
   const steps = onPaper().getByRole('list', { name: 'Steps in: A letter' });
   expect(

@@ -34,8 +34,9 @@ test('no change alters the height of a drawn picture, or moves one of its server
     const [first, ...later] = states.map((state) => layOut(state, states, targets, USUAL_PX));
     for (const { height, scene } of later) {
       expect(height, name).toBe(first!.height);
-      for (const { id, at } of scene.nodes ?? [])
+      for (const { id, at } of scene.nodes ?? []) {
         expect(at, name).toEqual(first!.scene.nodes?.find((node) => node.id === id)?.at ?? at);
+      }
     }
   }
 });
@@ -82,13 +83,14 @@ test('spans and bars are to scale', () => {
   for (const [short, long] of [
     lengths({ kind: 'bars', meaning: '', bars }),
     lengths({ kind: 'timeline', meaning: '', rows: [{ id: 'a', label: 'A' }], spans }),
-  ])
+  ]) {
     expect(long! / short!).toBeCloseTo(3, 1);
+  }
 });
 
 test('the names of two lines never collide, wherever the lines and a limit end', () => {
   const heights = [0, 10, 100, 140, 280, 300, 310, 560, 600];
-  for (const sent of heights)
+  for (const sent of heights) {
     for (const served of heights.filter((each) => each <= sent)) {
       const chart: Picture = {
         kind: 'chart',
@@ -104,4 +106,5 @@ test('the names of two lines never collide, wherever the lines and a limit end',
       };
       expect(collisionsIn(layOut(chart, [chart], [], NARROW_PX)), `${sent} and ${served}`).toEqual([]);
     }
+  }
 });

@@ -20,12 +20,15 @@ test.each([296, 336, 600])(
   (width) => {
     const seats = seatsIn({ width, height: 240 }, nodes, rows, []);
     const at = (node: number) => seats[node]!.place.at;
-    for (const row of rows)
-      for (const from of row)
+    for (const row of rows) {
+      for (const from of row) {
         for (const to of row.filter((node) => node !== from)) {
           const bend = bendOf([from, to], seats) ?? at(to);
-          for (const third of row.filter((node) => node !== from && node !== to))
+          for (const third of row.filter((node) => node !== from && node !== to)) {
             for (const end of [from, to]) expect(distanceFromLine(at(third), at(end), bend)).toBeGreaterThan(RIM);
+          }
         }
+      }
+    }
   },
 );

@@ -60,13 +60,14 @@ export function misorderedIn(run: Run): readonly string[] {
     const { drawn, y } = own[0]!;
     const { at, text } = event;
     if (event.kind === 'cut') return [];
-    if (event.kind !== 'message')
+    if (event.kind !== 'message') {
       return own.map((point, isEnd) => ({
         text,
         lane: event.node,
         at: isEnd && 'until' in event ? event.until : at,
         y: point.y,
       }));
+    }
     const sending = story.events.findIndex(
       (other) => other.kind === 'sending' && 'sending' in drawn && other.id === drawn.sending,
     );

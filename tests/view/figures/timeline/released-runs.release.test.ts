@@ -11,7 +11,8 @@ test.skipIf(lacksHistory(...releases)).each(releases)(
     vi.stubEnv('COURSE', courseOfCommit(release));
     const runs = fixedRuns();
     expect(runs).not.toEqual([]);
-    for (const { name, run } of runs)
+    for (const { name, run } of runs) {
       expect.soft([...misorderedIn(run), ...collisionsOf(layoutOf(run))], name).toEqual([]);
+    }
   },
 );

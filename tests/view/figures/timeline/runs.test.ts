@@ -200,7 +200,7 @@ describe.each([276, PHONE, 400])('on a time axis that is %i units wide', (width)
 
   test('the times at which messages leave and arrive can be read off the axis', () => {
     expect(timed).not.toEqual([]);
-    for (const { name, run, layout, timeAt } of timed)
+    for (const { name, run, layout, timeAt } of timed) {
       expect
         .soft(
           layout.scene
@@ -211,6 +211,7 @@ describe.each([276, PHONE, 400])('on a time axis that is %i units wide', (width)
         .toEqual(
           run.events.flatMap((event) => (event.kind === 'message' ? `${event.at},${event.arrives}` : [])).toSorted(),
         );
+    }
   });
 
   test('the label of an operation stands on its own bar', () => {

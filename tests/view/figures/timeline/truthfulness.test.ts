@@ -85,7 +85,7 @@ describe('what stops being true', () => {
 
 test('a fact that an ending marks is true of its machine at the move where it is drawn', () => {
   // A highlight only restyles an event that is already drawn.
-  for (const { id, game, replay, telling, story } of runs.filter((run) => !run.telling.highlights))
+  for (const { id, game, replay, telling, story } of runs.filter((run) => !run.telling.highlights)) {
     for (const event of story.events) {
       // Other facts come from the board of their move, while these are inserted afterwards.
       if (event.kind !== 'fact' || !event.tone) continue;
@@ -93,13 +93,14 @@ test('a fact that an ending marks is true of its machine at the move where it is
       const labels = decidingFacts(machine, { ...telling, hides: [] }).map(({ label }) => label);
       expect.soft(labels.join(), id).toContain(event.label.replace(/^events /, ''));
     }
+  }
 });
 
 describe('Lamport counts', () => {
   test('each event of a machine is drawn once, so its counts only rise', () => {
     const counted = runs.filter(({ id }) => /^effect-before-cause\/(lamport-counts|the-reverse)/.test(id));
     expect(counted).not.toEqual([]);
-    for (const { id, story } of counted)
+    for (const { id, story } of counted) {
       for (const name of story.names) {
         const counts = [
           ...labelsOn(story, name, 'fact')
@@ -108,15 +109,17 @@ describe('Lamport counts', () => {
         ].map(([, n]) => Number(n));
         expect.soft(counts, id).toEqual([...new Set(counts)].toSorted((one, other) => one - other));
       }
+    }
   });
 
   test('no event is left out, even if it repeats the one before', () => {
-    for (const { id, game, replay, story } of runs.filter((run) => run.id.startsWith('effect-before-cause/')))
+    for (const { id, game, replay, story } of runs.filter((run) => run.id.startsWith('effect-before-cause/'))) {
       for (const { name, summary } of game.board(replay.states.at(-1)).nodes) {
         const drawn = labelsOn(story, name, 'fact').filter((label) => label.endsWith(')'));
         const happened = summary.row!.cells.map(({ text, tag }) => expect.stringContaining(`${text} (${tag})`));
         expect.soft(drawn, id).toEqual(happened);
       }
+    }
   });
 });
 
@@ -207,7 +210,7 @@ describe('both ends', () => {
       const { scene, inFlight, envelopes } = layOutStory(story, WIDTH);
       const pitch = WIDTH / story.lanes.length;
       const xOf = (node: number): number => (story.lanes.indexOf(node) + 0.5) * pitch;
-      for (const { node, waiting } of story.events.filter((event) => event.kind === 'sending'))
+      for (const { node, waiting } of story.events.filter((event) => event.kind === 'sending')) {
         for (const { key, to } of waiting) {
           const { y } = inFlight.find(({ keys }) => keys.includes(key))!;
           const isOnItsWay = ([x, height]: Point): boolean =>
@@ -215,6 +218,7 @@ describe('both ends', () => {
           const tips = scene.wires!.filter(({ hasArrow }) => hasArrow).map((wire) => wire.to as Point);
           expect([tips.some(isOnItsWay), envelopes.some(isOnItsWay)], id).toEqual([true, true]);
         }
+      }
     }
   });
 

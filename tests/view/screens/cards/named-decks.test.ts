@@ -28,8 +28,9 @@ async function sync(one: FakeServices, other: FakeServices): Promise<void> {
 
 test('new decks that would share a name are numbered, and the first one keeps its name', async () => {
   const device = fakeServices();
-  for (const [index, file] of ['cards.txt', 'cards.tsv', 'cards.txt', PASTED, PASTED].entries())
+  for (const [index, file] of ['cards.txt', 'cards.tsv', 'cards.txt', PASTED, PASTED].entries()) {
     await importCards(device, numberedCards(index + 1).slice(index), 'mine', file, '');
+  }
   expect((await shownNames(device)).toReversed()).toEqual([
     'Cards',
     'Cards (2)',
@@ -85,8 +86,9 @@ test('two devices that rename a deck before syncing show the later name, and kee
   await rename(phone, 'Leases');
   await rename(laptop, 'Locks');
   await sync(laptop, phone);
-  for (const device of [laptop, phone])
+  for (const device of [laptop, phone]) {
     expect([await shownNames(device), await storedNames(device)]).toEqual([['Leases'], ['Locks', 'Leases']]);
+  }
   await rename(laptop, 'Locks and leases');
   await sync(laptop, phone);
   expect(await storedNames(phone)).toEqual(['Locks and leases']);

@@ -353,11 +353,13 @@ test.each([
     await waitFor(() => expect(location.hash).toMatch(/\/\d+$/));
     cleanup();
     const content = fixtureContent(({ items }) => {
-      for (const item of items)
-        if (item.kind === 'single' && item.options[1]?.id === 'astern')
+      for (const item of items) {
+        if (item.kind === 'single' && item.options[1]?.id === 'astern') {
           item.options = item.options.map(({ isRight: _former, ...rest }) =>
             rest.id === 'astern' ? { ...rest, isRight: true } : rest,
           );
+        }
+      }
     });
     await renderScreen(checkScreen, { module: '9.1' }, { ...services, content });
     expect((await screen.findByText(verdict)).parentElement?.textContent).toContain(

@@ -36,8 +36,9 @@ test('a new learner sees the six questions, each with a reason and a common mist
 
 test('a question without traps or examples has no fold for them', async () => {
   const content = fixtureContent(({ questions }) => {
-    for (const question of questions)
+    for (const question of questions) {
       Object.assign(question, { traps: [] }, question !== questions[0] && { examples: [] });
+    }
   });
   await show(fakeServices(content));
   await system();

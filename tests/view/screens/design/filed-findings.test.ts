@@ -67,8 +67,9 @@ test.each<[string, SettingValues, string, RegExp]>([
 test('the faults that the reader excluded are not passed off as a result of the search', () => {
   const { findings, limits, advice = [] } = filed('etcd', {}, ['pause']);
   const gains = advice.map(({ details }) => details[1]);
-  for (const text of [limits.join(), ...gains, ...findings.map(({ headline }) => headline)])
+  for (const text of [limits.join(), ...gains, ...findings.map(({ headline }) => headline)]) {
     expect(text).toContain('You excluded a long pause from the search.');
+  }
 });
 
 const patroni = { failover: 'patroni', mode: 'on' };
@@ -160,8 +161,9 @@ test('Patroni without strict mode says in each headline about its loss that one 
   const { findings } = filed('postgresql', patroni);
   const losses = findings.filter(({ rank }) => rank === 'loss');
   expect(losses).toHaveLength(2);
-  for (const loss of losses)
+  for (const loss of losses) {
     expect(loss.headline).toMatch(/Outside the model, .*one (fault can be enough|lost disk can lose writes)/);
+  }
 });
 
 test('a comparison says in its first line that it stops writing, and what is still enough outside the model', () => {

@@ -124,7 +124,7 @@ describe.each(models)('in the runs of $id', (model) => {
   });
 
   test('a message only arrives at a running node, from another one that it can reach', () => {
-    for (const { story, own, name } of frames)
+    for (const { story, own, name } of frames) {
       for (const event of own) {
         if (event.kind !== 'arrival') continue;
         const { from, node } = event;
@@ -134,6 +134,7 @@ describe.each(models)('in the runs of $id', (model) => {
           name,
         ).toEqual(['up', 'up', false, false]);
       }
+    }
   });
 
   test('the messages in flight are those of the model, and every other one has arrived or is lost', () => {
@@ -148,18 +149,20 @@ describe.each(models)('in the runs of $id', (model) => {
   });
 
   test('data is only drawn as lost, on disk or acknowledged if the model agrees', () => {
-    for (const { own, before, board, name } of frames)
+    for (const { own, before, board, name } of frames) {
       for (const event of own) {
         if (event.kind !== 'fact' && event.kind !== 'arrival') continue;
         const node = board.nodes[event.node]!;
         const { facts = [], row } = node.summary;
         const isOnDisk =
           row?.isOnDisk ?? facts.some((fact) => fact.isOnDisk && /flushed|new|x = [23]/.test(fact.value));
-        if (/on disk|in memory|not flushed/.test(event.label))
+        if (/on disk|in memory|not flushed/.test(event.label)) {
           expect(event.label.includes('on disk'), name).toBe(isOnDisk);
+        }
         if (event.label.startsWith('loses')) expect(heldBy(node), name).not.toBe(heldBy(before.nodes[event.node]!));
         if (event.label === ACKNOWLEDGED) expect(node.role, name).toMatch(/got an ack|success|wrote|added|read/);
       }
+    }
   });
 
   test('on a phone, events are drawn in order and no labels collide', () => {

@@ -166,9 +166,11 @@ test('the network can be split between any nodes', async () => {
   const { setUp } = progressOf(model);
   const side = [0, 3, 5];
   model.act({ moves: splitting(setUp, runOf(model).world(), side) });
-  for (const one of setUp.order)
-    for (const other of setUp.order)
+  for (const one of setUp.order) {
+    for (const other of setUp.order) {
       expect(isCut(runOf(model).world(), one, other)).toBe(side.includes(one) !== side.includes(other));
+    }
+  }
   expect(runOf(model).events()).toBe(1);
 });
 

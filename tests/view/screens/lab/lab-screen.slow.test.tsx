@@ -137,8 +137,9 @@ test('a question waits for a guess, plays the answer, and says whether the guess
   expect(screen.getByText('B crashes. Does the cluster still work?')).toBeTruthy();
   fireEvent.click(button('It stops'));
   expect(screen.queryByRole('button', { name: 'It goes on' })).toBeNull();
-  for (let taps = 0; taps < 40 && screen.queryByText('Skip to the answer'); taps++)
+  for (let taps = 0; taps < 40 && screen.queryByText('Skip to the answer'); taps++) {
     fireEvent.click(button('Next step'));
+  }
   expect(document.activeElement?.textContent).toContain('Not quite. The answer is “It goes on”.');
   expect(document.querySelector('[data-right=false]')?.textContent?.trim()).toBe('Wrong: It stops');
   expect(document.querySelector('[data-right=true]')?.textContent).toMatch(/^Correct: It goes on.*Two of three/s);
@@ -200,13 +201,14 @@ test('every number of the set-up starts valid, and a loss can be set back to 0',
   for (const [label, key] of [
     [/^Loss rate/, 'loss'],
     [/^Duplication rate/, 'duplication'],
-  ] as const)
+  ] as const) {
     for (const value of ['0.3', '0']) {
       fireEvent.input(screen.getByLabelText(label), { target: { value } });
       fireEvent(screen.getByLabelText(label), new Event('change', { bubbles: true }));
       expect(settingsIn(location.hash)?.[key]).toBe(Number(value));
       expect(document.querySelectorAll('[aria-invalid=true]')).toHaveLength(0);
     }
+  }
 });
 
 test('a question says that it brings its own cluster, and the reader gets their own run back', async () => {

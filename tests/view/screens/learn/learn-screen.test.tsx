@@ -15,8 +15,9 @@ test('the page of the track says what it is about, where it leads, and what to r
   await renderScreen(learnScreen, {}, fakeServices());
   expect(screen.getByRole('heading', { level: 1, name: 'Ferries' })).toBeTruthy();
   expect(screen.getByRole('link', { name: '9.1 Crossing' }).getAttribute('href')).toBe('/learn/9.1/');
-  for (const text of ['Books', 'Papers', 'START', 'END', 'Next steps', 'Ships are safe in harbour.'])
+  for (const text of ['Books', 'Papers', 'START', 'END', 'Next steps', 'Ships are safe in harbour.']) {
     expect(screen.getByText(text).closest('details')?.open, text).toBe(false);
+  }
 });
 
 test('the state of a module changes from open to begun, read and passed, which earns its emblem', async () => {

@@ -25,13 +25,14 @@ beforeEach(() => {
 
 async function resumeAt(step: string, rightChoice?: string): Promise<void> {
   const place = { screen: steps[stepIndex]!.screen, step, stepIndex };
-  if (rightChoice)
+  if (rightChoice) {
     await append(services, {
       kind: 'promptAnswered',
       prompt: `two-harbours#step:${step}`,
       choice: rightChoice,
       isRight: true,
     });
+  }
   await append(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', ...place });
   await openAnew(services);
   await screen.findByRole('group', { name: 'Possible moves' });

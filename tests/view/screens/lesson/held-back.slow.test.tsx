@@ -50,8 +50,9 @@ test.each(articles)('$section.id shows all its text and anchors, but no run’s 
   const blocks = blocksOfLesson(lesson.section);
   const before = html();
   const words = wordsOn(before);
-  for (const text of blocks.filter(({ kind }) => kind !== 'step').flatMap(proseOf))
+  for (const text of blocks.filter(({ kind }) => kind !== 'step').flatMap(proseOf)) {
     expect(words).toContain(wordsOf(text));
+  }
   const anchors = [
     ...blocks.map(({ id }) => id),
     ...lesson.section.steps.flatMap(({ id, replaces = [] }) => [id, ...replaces]),

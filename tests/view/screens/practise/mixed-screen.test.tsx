@@ -53,8 +53,9 @@ test('the next five are other questions, also after a reload', async () => {
   const content = fixtureContent((fixture) => {
     deepen(fixture);
     const horn = fixture.items.find(({ prompt }) => prompt === 'Who can hear a horn?')!;
-    for (const name of ['bell', 'gong', 'siren', 'whistle'])
+    for (const name of ['bell', 'gong', 'siren', 'whistle']) {
       fixture.items.push({ ...horn, id: name, prompt: `A ${name} sounds. What now?` });
+    }
   });
   const services = { ...(await whoHasRead('in-the-fog')), content };
   await renderScreen(mixedScreen, {}, services);

@@ -72,10 +72,12 @@ test.each([...rounds, ...roundsOnStage])(
       // The keyboard and screen readers have the list of moves instead.
       const screens = [...boards, offer.moves.map(({ sentence }) => sentence)];
       const strip = offer.state.nodes.flatMap((node) => stripLines(node, undefined, { telling, showsDisk: false }));
-      for (const labels of screens)
+      for (const labels of screens) {
         for (const [index, label] of labels.entries()) if (labels.indexOf(label) < index) flaws.add(`twice: ${label}`);
-      for (const label of [...screens.flat(), ...strip.map(({ text }) => text)])
+      }
+      for (const label of [...screens.flat(), ...strip.map(({ text }) => text)]) {
         if (GARBLED.test(label)) flaws.add(`garbled: ${label}`);
+      }
     }
     expect([...flaws]).toEqual([]);
   },

@@ -63,8 +63,9 @@ describe.each(chosen)('%s', (_, puzzle, round) => {
     };
     expect(verdictAfter(solution)).toBe('alone');
     expect(mistakes).not.toEqual([]);
-    for (const mistake of mistakes)
+    for (const mistake of mistakes) {
       expect([verdictAfter(mistake), verdictAfter([...mistake, ...solution])]).toEqual(['open', 'with help']);
+    }
   });
 
   test.each(['starting again', 'a reload', 'a link to the round', 'a tab that was open before'])(

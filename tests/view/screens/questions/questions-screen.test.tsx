@@ -94,8 +94,9 @@ test('a row with only its two columns does not fold, and a fold has no empty par
   const none = { examples: [], traps: [], links: [], concepts: [] };
   await show(
     fixtureContent(({ questions }) => {
-      for (const question of questions)
+      for (const question of questions) {
         Object.assign(question, none, question.id === 'what-if-fog' && { traps: ['No.'] });
+      }
     }),
   );
   expect(screen.getAllByRole('heading', { level: 2, name: /what-if-/ })).toHaveLength(6);

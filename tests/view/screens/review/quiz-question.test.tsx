@@ -38,11 +38,12 @@ async function study({ daysKnown = 3, passed = true } = {}) {
   services = fakeServices({ ...content, check });
   await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 8, of: 10, passed });
   for (let day = 0; day < daysKnown; day++) {
-    for (const card of cards)
+    for (const card of cards) {
       await append(services, {
         ...cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 0),
         dueDay: studyDayOf(services.clock.now()) + 1,
       });
+    }
     services.pass({ days: 1 });
   }
 }

@@ -84,7 +84,7 @@ test('each undo restores the rows and the session exactly as they were before th
         await settle();
         expect(model.state.value.session).toEqual(state.session);
         // A card that was buried once keeps an empty row, which means the same as no row.
-        for (const [card, row] of await rows(services))
+        for (const [card, row] of await rows(services)) {
           expect(row).toEqual(
             state.rows.get(card) ?? {
               ...row,
@@ -95,6 +95,7 @@ test('each undo restores the rows and the session exactly as they were before th
               reps: 0,
             },
           );
+        }
         expect(model.state.value.preview?.card).toBe(open(model));
       }
     }),

@@ -99,8 +99,9 @@ test('the answer is hidden until the learner asks for it, and then each grade bu
   expect(screen.getByText('Answer of watch-1.')).toBeTruthy();
   await read();
   expect(screen.getByRole('button', { name: /^Again soon/ })).toBeTruthy();
-  for (const word of ['Hard', 'Good', 'Easy'])
+  for (const word of ['Hard', 'Good', 'Easy']) {
     expect(screen.getByRole('button', { name: new RegExp(`^${word} (tomorrow|in \\d+ (days|weeks))`) })).toBeTruthy();
+  }
   expect((await screen.findByRole('link', { name: 'See the lesson' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/#two-are-enough',
   );
@@ -479,8 +480,9 @@ test('the day’s last review offers a section again if its concept’s cards ke
   await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true });
   for (const days of [0, 1]) {
     services.pass({ days });
-    for (const id of ['watch-1', 'watch-2'])
+    for (const id of ['watch-1', 'watch-2']) {
       for (const given of ['again', 'good'] as const) await grade(services, id, given);
+    }
   }
   await show();
   const link = await screen.findByRole('link', { name: /Crossing: you’ve missed 2 of its cards twice in a row\.$/ });

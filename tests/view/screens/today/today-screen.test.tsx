@@ -140,8 +140,9 @@ test('Today lists the day with its minutes, the button takes the first open task
   expect(await pathOf('Today’s review 3 cards 1 min')).toBe('/review/');
   expect(await pathOf('Take check 9.1 10 questions 5 min')).toBe('/check/9.1/');
   expect(await pathOf('Review 3 cards')).toBe('/review/');
-  for (const { id } of (await services.content.deck()).cards)
+  for (const { id } of (await services.content.deck()).cards) {
     await grade(services, id, id === 'ferry-needs-two' ? 'again' : 'good');
+  }
   await screen.findByRole('link', { name: 'Today’s review 3 cards · 1 card to retry (done)' });
   screen.getByRole('heading', { name: '5 minutes left' });
   expect(await pathOf('Start check')).toBe('/check/9.1/');

@@ -15,8 +15,9 @@ beforeEach(async () => {
   const content = fixtureContent();
   const tombstones = ['zebra', 'okapi'].map((id) => ({ id, kind: 'card' as const, reason: 'A duplicate.' }));
   services = fakeServices({ ...content, deck: async () => ({ ...(await content.deck()), tombstones }) });
-  for (const { id } of tombstones)
+  for (const { id } of tombstones) {
     await append(services, { kind: 'cardReworded', card: id, prompt: `Can the ${id} swim?`, answer: `Not ${id}like.` });
+  }
 });
 
 const goTo = (path: string): void => history.replaceState(null, '', path);

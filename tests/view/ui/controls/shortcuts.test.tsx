@@ -52,8 +52,9 @@ test('an arrow with Shift extends a selection, so it is no shortcut', () => {
 
 test('keys that are typed into a text field are not shortcuts', () => {
   render(<Keys />);
-  for (const name of ['Text', 'Long text'])
+  for (const name of ['Text', 'Long text']) {
     for (const typed of ['u', '1', ' ']) key(screen.getByRole('textbox', { name }), typed);
+  }
   expect(pressed).toEqual([]);
 });
 
@@ -88,22 +89,25 @@ test('a clicked button gets its keys back once a screen reader presses it or mov
 
 test('Enter doesn’t submit a field while it confirms a composed word, or while it’s held', () => {
   render(<input {...onEnter('go', () => pressed.push('submit'))} />);
-  for (const more of [{ isComposing: true }, { keyCode: 229 }, { repeat: true }, {}])
+  for (const more of [{ isComposing: true }, { keyCode: 229 }, { repeat: true }, {}]) {
     key(screen.getByRole('textbox'), 'Enter', more);
+  }
   expect(pressed).toEqual(['submit']);
 });
 
 test('the arrow keys work as usual on a radio button, on a slider and in a table that scrolls', () => {
   render(<Keys />);
-  for (const control of [screen.getByRole('radio'), screen.getByRole('slider'), screen.getByRole('region')])
+  for (const control of [screen.getByRole('radio'), screen.getByRole('slider'), screen.getByRole('region')]) {
     key(control, 'ArrowRight');
+  }
   expect(pressed).toEqual([]);
 });
 
 test('a key is not a shortcut if it is held down, pressed with a modifier, or already handled', () => {
   render(<Keys />);
-  for (const more of [{ ctrlKey: true }, { metaKey: true }, { altKey: true }, { repeat: true }])
+  for (const more of [{ ctrlKey: true }, { metaKey: true }, { altKey: true }, { repeat: true }]) {
     key(document.body, 'u', more);
+  }
   const use = (event: Event) => event.preventDefault();
   screen.getByRole('heading').addEventListener('keydown', use);
   key(screen.getByRole('heading'), 'u');

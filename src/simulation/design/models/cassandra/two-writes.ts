@@ -65,10 +65,11 @@ export function overwriteSearch(
       hasSucceeded: ({ confirmed }) => confirmed === 2,
       sentence: (move, state) => {
         if (move === 'skew') return `Client 2’s clock falls ${SKEW} seconds behind`;
-        if (isMixed)
+        if (isMixed) {
           return state.confirmed === 0
             ? `Client 1 writes x = 1 with the default timestamp (here ${START}), which comes from a clock`
             : 'Client 2 writes x = 2 with the version number 2 as its timestamp, and the write is acknowledged';
+        }
         const writer = state.confirmed === 0 ? 'Client 1 writes x = 1' : 'A second later, Client 2 writes x = 2';
         return `${writer} with timestamp ${timestampOf(state)}, and the write is acknowledged`;
       },

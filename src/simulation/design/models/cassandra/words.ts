@@ -51,11 +51,13 @@ const nodesHave = (nodes: readonly number[]): string => `${nodeLetters(nodes)} $
 
 function sendSentence({ serial, replicas }: Cluster, nodes: readonly number[], accepting: readonly number[]): string {
   const coordinator = nodeLetters(nodes);
-  if (serial !== null)
+  if (serial !== null) {
     return `The client sends a conditional write to ${coordinator}, which commits it after ${nodesHave(accepting)} accepted the proposal`;
+  }
   const sending = `The client sends a write to ${coordinator}`;
-  if (!replicas.some((at) => nodes.includes(at)))
+  if (!replicas.some((at) => nodes.includes(at))) {
     return `${sending}, which isn’t a replica for this row and only coordinates`;
+  }
   if (replicas.length === 1) return `${sending}, which applies it`;
   return `${sending}, which applies it and queues it for the other replicas`;
 }
@@ -70,8 +72,9 @@ function readSentence(cluster: Cluster, state: State, asked: readonly number[], 
 
 function replacementSentence(state: State, nodes: readonly number[], source: number): string {
   const replaced = nodeLetters(nodes);
-  if (nodes.includes(source))
+  if (nodes.includes(source)) {
     return `${replaced} comes back with an empty volume and serves reads without having streamed any data`;
+  }
   const value = copyAt(state, source).holds === 'new' ? 'new' : 'old';
   return `A new node replaces ${replaced} and streams the ${value} value from ${nodeLetters([source])}, and nobody has run a repair yet`;
 }

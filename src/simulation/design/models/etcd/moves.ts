@@ -37,8 +37,9 @@ export const allWriteMoves = (config: Config, state: State): readonly Move[] =>
 export function allRetryMoves(config: Config, state: State): readonly Move[] {
   const leader = workingLeader(config, state);
   if (state.client === 'confirmed') return [];
-  if (state.client === 'waiting')
+  if (state.client === 'waiting') {
     return [...at('answer', [leader]), ...faults(config, state, [leader]), ...at('lostMessage', [leader])];
+  }
   return around('commit', config, state, at('repeat', state.client === 'unsure' ? [leader] : []));
 }
 
@@ -59,8 +60,9 @@ export function worthTrying(config: Config, state: State, moves: readonly Move[]
   return moves.filter(({ kind, node }) => {
     if (kind === 'lostZone') return state.client !== 'idle';
     const isFault = memberFaults.some((fault) => fault === kind);
-    if (isFault && state.client === 'idle')
+    if (isFault && state.client === 'idle') {
       return (kind === 'cut' || kind === 'pause') && node === leader && state.term === 1;
+    }
     return !isFault || codes.indexOf(codes[node] as string) === node;
   });
 }

@@ -60,8 +60,9 @@ export function movesOf(config: Config, focus: Focus, state: State): readonly Mo
     ];
   }
   return allMovesOf(config, focus, state).filter((move) => {
-    if (move.kind === 'restart' || move.kind === 'heal')
+    if (move.kind === 'restart' || move.kind === 'heal') {
       return focus === 'duplicate' || (isAboutRecord && state.leader === null);
+    }
     if (move.kind === 'rejoin') return focus !== 'loss';
     return faultOf(move) === null || faultOf(move) === 'lostMessage' || isWorthTrying(focus, state, move);
   });
@@ -166,8 +167,9 @@ function followerMoves(config: Config, focus: Focus, state: State, leader: Leade
 function missingReads(config: Config, state: State, leader: LeaderView): readonly Move[] {
   const moves: Move[] = [];
   if (!isServed(config, state)) moves.push({ kind: 'read', at: leader.at });
-  for (const at of brokersWhere(state, ({ isDeposed, copies }) => isDeposed && copies === 0))
+  for (const at of brokersWhere(state, ({ isDeposed, copies }) => isDeposed && copies === 0)) {
     moves.push({ kind: 'read', at });
+  }
   // A follower only learns the high watermark from a later fetch.
   const follower = leader.inSync.find((at) => at !== leader.at && leader.connected.includes(at));
   if (config.readsFollowers && follower !== undefined) moves.push({ kind: 'read', at: follower });

@@ -16,8 +16,9 @@ export function placedControllers(
   if (controllers === 'few') return { onBrokers: [0], elsewhere: [] };
   if (controllers === 'five') return { onBrokers: [], elsewhere: [0, 0, 1, 1, 2] };
   const isSpread = controllerZones === 'spread';
-  if (controllers === 'separate')
+  if (controllers === 'separate') {
     return { onBrokers: [], elsewhere: isSpread ? [0, 1, 2] : [0, 0, zones.includes(1) ? 1 : 0] };
+  }
   const brokers = zones.map((_, at) => at);
   const firstOfEachZone = brokers.filter((at) => zones[at] !== zones[at - 1]);
   const onBrokers = [...new Set([...firstOfEachZone, ...brokers])].slice(0, 3);

@@ -204,10 +204,12 @@ export const form: readonly Setting[] = [
 ];
 
 export function refusal(settings: SettingValues): string | null {
-  if (settings.idempotence === 'forced')
+  if (settings.idempotence === 'forced') {
     return 'The producer wouldn’t start, because enable.idempotence=true requires acks=all. Any other value throws a ConfigException.';
+  }
   if (settings.version !== '3.6') return null;
-  if (isTopicBelowMinimum(settings))
+  if (isTopicBelowMinimum(settings)) {
     return 'Before Kafka 3.7, if min.insync.replicas is higher than the replication factor, every write with acks=all is rejected, even when every broker is healthy. The topic needs more replicas.';
+  }
   return 'Before Kafka 3.7, consumer groups stop without any fault if the offsets topic has fewer replicas than the brokers’ min.insync.replicas, so that topic needs more replicas. If it can already meet its own minimum, choose 3.7 to see the other answers.';
 }

@@ -68,8 +68,9 @@ function confirmSentence(config: Config, state: State): string {
 }
 
 function fetchSentence(state: State, followers: readonly number[]): string {
-  if (!leaderHasRecord(state))
+  if (!leaderHasRecord(state)) {
     return `The record is truncated on ${names(followers)}, because the leader doesn’t have it`;
+  }
   return `${names(followers)} ${followers.length === 1 ? 'fetches' : 'fetch'} the record from ${name(state.leader)}`;
 }
 
@@ -150,12 +151,15 @@ export function readOutcome(state: State): string {
 export function stopOutcome(config: Config, state: State, isForConsumers: boolean): string {
   const effect = isForConsumers ? effectOnConsumers(config) : 'no records are acknowledged';
   const partition = config.topic === 'own' ? 'the topic partition' : 'the group’s partition of __consumer_offsets';
-  if (state.brokers.every(({ isDown }) => isDown))
+  if (state.brokers.every(({ isDown }) => isDown)) {
     return `${config.zones.length === 1 ? 'The only' : 'Every'} replica of ${partition} is down, so ${effect} until a broker returns.`;
-  if (silentBrokers(state).length > 0 || (state.leader === null && inSyncSet(state).length > 0))
+  }
+  if (silentBrokers(state).length > 0 || (state.leader === null && inSyncSet(state).length > 0)) {
     return `${lostMajority(config, state)} The cluster can’t elect a leader for ${partition} or shrink its in-sync set, so ${effect} until a server returns.`;
-  if (state.leader === null)
+  }
+  if (state.leader === null) {
     return `None of the remaining brokers is allowed to lead ${partition}, so ${effect} until a broker that can lead it returns.`;
+  }
   return `The in-sync set of ${partition} has shrunk to ${names(inSyncSet(state))}, but min.insync.replicas requires ${config.minInSync}, so ${effect} until another replica has caught up.`;
 }
 
@@ -165,7 +169,8 @@ const effectOnConsumers = ({ topic }: Config): string =>
 function lostMajority({ controllers }: Config, state: State): string {
   const count = controllerCount(controllers);
   const combined = controllers.onBrokers.filter((at) => brokerAt(state, at).isDown);
-  if (count === 1)
+  if (count === 1) {
     return `${names(combined)} was also a controller, and a cluster with only one or two controllers can’t afford to lose any.`;
+  }
   return `Of the ${count} controllers, ${controllersDown(controllers, state)} are down${combined.length > 0 ? `, including ${names(combined)}` : ''}.`;
 }

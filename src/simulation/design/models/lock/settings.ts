@@ -60,9 +60,11 @@ export const lockSettings: readonly Setting[] = [
 ];
 
 export function lockRefusal({ service, fencing, lease }: SettingValues): string | null {
-  if (service === 'redlock' && fencing === 'checked')
+  if (service === 'redlock' && fencing === 'checked') {
     return 'Redlock uses random values rather than a number that increases with each holder, so it has no fencing token.';
-  if (service === 'redlock' && lease === 'none')
+  }
+  if (service === 'redlock' && lease === 'none') {
     return 'Redlock needs an expiry time to calculate how long the lock is valid.';
+  }
   return null;
 }

@@ -51,8 +51,9 @@ export function eventsOf(config: Config, step: Transition<Cluster, Move>): reado
 
 function moveEvents(config: Config, { before, move, after }: Transition<Cluster, Move>): readonly StepEvent[] {
   if (move.kind === 'chooseVoters') return voterEvents(before, after);
-  if (move.kind === 'dcsFails')
+  if (move.kind === 'dcsFails') {
     return [alert(`an etcd server ${move.fault === 'cut' ? 'is cut off' : failureLabels[move.fault]}`)];
+  }
   return 'zone' in move ? zoneEvents(config, move) : serverEvents(config, { before, move, after });
 }
 
@@ -98,8 +99,9 @@ function serverEvents(config: Config, step: Transition<Cluster, ServerMove>): re
     case 'read':
       return [message(client, id, 'read'), message(id, client, 'no such row'), mark('harm', client, 'stale read')];
     case 'stall':
-      if (server.status === 'up' && !stepsDown(config, before))
+      if (server.status === 'up' && !stepsDown(config, before)) {
         return [message(client, id, 'COMMIT'), mark('harm', id, 'commit hangs')];
+      }
       return [
         ...when(server.status === 'up', mark('fact', id, 'steps down')),
         mark('harm', client, 'finds no primary'),

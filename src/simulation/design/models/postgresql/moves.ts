@@ -146,8 +146,9 @@ function faults(config: Config, { servers, dcsLeft, dcsZone }: Cluster): readonl
     const least = dcs === 'zone' || dcs === 'apart' ? 1 : 2;
     if (joined.length >= least && zones.includes(1)) found.push({ kind: 'cutZone', zone });
     if (inZone.length > 0) found.push({ kind: 'lostZone', zone });
-    if (dcs === 'zone' && dcsLeft === DCS_SERVERS && dcsZone === null && zones.includes(1))
+    if (dcs === 'zone' && dcsLeft === DCS_SERVERS && dcsZone === null && zones.includes(1)) {
       found.push({ kind: 'cutZone', zone, hasDcs: true }, { kind: 'lostZone', zone, hasDcs: true });
+    }
   }
   return found;
 }

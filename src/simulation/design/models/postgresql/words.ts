@@ -22,8 +22,9 @@ const dcsWords = { crash: 'crashes', powerLoss: 'loses power', lostDisk: 'loses 
 
 export function sentenceOf(config: Config, cluster: Cluster, move: Move): string {
   if (move.kind === 'chooseVoters') return votersSentence(config, cluster, move.voters);
-  if (move.kind === 'dcsFails')
+  if (move.kind === 'dcsFails') {
     return `${cluster.dcsLeft === DCS_SERVERS ? 'One' : 'Another'} of etcd’s three servers ${dcsWords[move.fault]}`;
+  }
   if ('zone' in move) return zoneSentence(config, cluster, move);
   return serverSentence(config, cluster, move.kind, cluster.servers[move.server] as Server);
 }
@@ -114,8 +115,9 @@ function votersSentence(config: Config, cluster: Cluster, voters: readonly numbe
 function promotionSentence(config: Config, cluster: Cluster, name: string): string {
   const { id, status, isHung } = primaryIn(cluster);
   const old = nameOf(id);
-  if (config.failover === 'patroni')
+  if (config.failover === 'patroni') {
     return `${status === 'up' && !isHung ? `${old} can’t renew its leader key and steps down, and ` : ''}Patroni promotes ${name}`;
+  }
   if (config.failover === 'cnpg') {
     const fate = stepsDown(config, cluster)
       ? 'is isolated and shuts down'
@@ -155,8 +157,9 @@ function promotionRule(cluster: Cluster): string {
 function whereWriteIs(cluster: Cluster): string {
   const holders = cluster.servers.filter(({ wal }) => wal !== walStages.missing).map(({ id }) => id);
   if (holders.length === 0) return 'The write was acknowledged, but no server has it any more.';
-  if (cluster.hasStartedEmpty)
+  if (cluster.hasStartedEmpty) {
     return `The primary has none of the old data. The write is still on ${listed(holders)}, but no standby can follow the new database, so you must give up either the old data or the writes since the restart.`;
+  }
   return `The new primary ${nameOf(primaryIn(cluster).id)} doesn’t have the acknowledged write. The write exists only on ${listed(holders)}, and is erased when ${holders.length > 1 ? 'those servers are' : 'that server is'} rewound or rebuilt to rejoin the cluster.`;
 }
 
@@ -171,8 +174,9 @@ export function stallOutcome(config: Config, cluster: Cluster): string {
   const primary = primaryIn(cluster);
   const hasNoDcs = cluster.dcsLeft < DCS_MAJORITY || cluster.dcsZone !== null || config.dcs === 'servers';
   const isAdrift = hasNoDcs && !cluster.servers.some((one) => reachesArbiter(config, cluster, one));
-  if (isAdrift && config.failover === 'patroni' && !primary.isHung)
+  if (isAdrift && config.failover === 'patroni' && !primary.isHung) {
     return 'Without an etcd majority, no server can hold the leader key, so Patroni won’t let any of them be the primary.';
+  }
   if (primary.status === 'up' && !stepsDown(config, cluster)) {
     const connected = synchronousTo(config, cluster, primary).length;
     return `Every commit waits for ${cluster.needed === 1 ? 'a synchronous standby' : `${cluster.needed} synchronous standbys`}, but ${connected === 0 ? 'none' : `only ${connected}`} can reply. PostgreSQL has no timeout for this wait.`;
@@ -182,8 +186,9 @@ export function stallOutcome(config: Config, cluster: Cluster): string {
   if (
     !cluster.servers.some((one) => one.role === 'standby' && reachesArbiter(config, cluster, one)) ||
     config.dcs === 'none'
-  )
+  ) {
     return 'No standby takes over, so nothing can be written until someone repairs a server.';
+  }
   return cluster.isLagging
     ? 'Patroni won’t promote a standby that’s this far behind, so nothing can be written until the primary is back or someone forces a failover.'
     : `${managerOf(config)} won’t promote a standby, because it can’t be sure that any reachable standby has every acknowledged write.`;

@@ -57,8 +57,9 @@ function writeSentence(config: Config, state: State, node: number, kind: 'write'
   const isReplaced = (state.machines[node] as Machine).isMaster && node !== masterOf(state, state.epoch);
   const client = isReplaced ? `A client that still thinks ${name} is the master` : 'The client';
   if (kind === 'serve') return `${client} sets x to 2 much later, and ${name} acknowledges the write`;
-  if (kind === 'serveEarly')
+  if (kind === 'serveEarly') {
     return `${client} sets x to 2 before min-replicas-max-lag has passed, and ${name} acknowledges the write`;
+  }
   if (config.waitCommand === null) return `${client} sets x to 2, and ${name} immediately returns OK`;
   return `${client} sets x to 2 on ${name} and sends ${config.waitCommand}`;
 }
@@ -124,10 +125,12 @@ export function lossOutcome(config: Config, state: State): string {
   const name = nameIn(config, master);
   const lost = 'The write was acknowledged, but no server has it any more.';
   if (state.machines[master]?.status !== 'up') return `${lost} Every copy was on a machine that failed.`;
-  if (state.epoch > state.writtenIn)
+  if (state.epoch > state.writtenIn) {
     return `${lost} ${name} became the master without it, and Redis never merges in another server’s data.`;
-  if (config.servers === 1 && config.persistence !== 'none' && state.machines[master]?.disk === EMPTY)
+  }
+  if (config.servers === 1 && config.persistence !== 'none' && state.machines[master]?.disk === EMPTY) {
     return `${lost} The only copy was on the disk that ${name} lost.`;
+  }
   if (config.servers === 1) return `${lost} It hadn’t been persisted when ${name} stopped.`;
   return `${lost} ${name} came back as the master without it, and replicas resync from their master even if they have newer data.`;
 }
@@ -172,8 +175,9 @@ export function stopOutcome(config: Config, state: State): string {
   const away = `Clients can’t write to ${nameIn(config, master)}`;
   if (config.failover === 'none') return `${away}, and nothing takes its place until it’s back.`;
   if (config.failover === 'manual') return `${away}, and nothing replaces it until someone intervenes.`;
-  if (state.machines.filter((one) => one.isSentinelUp && one.side === 'main').length < config.sentinelMajority)
+  if (state.machines.filter((one) => one.isSentinelUp && one.side === 'main').length < config.sentinelMajority) {
     return `${away}, and the remaining Sentinels aren’t a majority, so they can’t promote a replica.`;
+  }
   const hasSuccessor = state.machines.some(
     (one, node) => node < config.servers && one.status === 'up' && one.side === 'main',
   );

@@ -224,7 +224,8 @@ function stepsOf(
 
 function outlasted(config: RunConfig<RequestResponse>, { world, notes }: State): State {
   let after = world;
-  while (hasTimer(after, customer, 'retry'))
+  while (hasTimer(after, customer, 'retry')) {
     after = afterMoves(config, after, [{ kind: 'fire', node: customer, timer: 'retry' }]);
+  }
   return { world: { ...after, network: [] }, notes };
 }

@@ -74,10 +74,12 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
         const updates = seen.reduce((sum, count) => sum + count, 0);
         // Different states can have the same value, but then they include different numbers of updates.
         const after = `after ${counted(updates, 'update')}`;
-        if (typeof value === 'number')
+        if (typeof value === 'number') {
           return { brief: text.length > 6 ? text : `count ${text}`, noun: `count of ${text} ${after}` };
-        if (typeof value === 'string')
+        }
+        if (typeof value === 'string') {
           return { brief: counted(value.split(' ').length, 'word'), noun: `text “${value}” ${after}` };
+        }
         if (value.length === 0) return { brief: crdt.remark?.(state) ?? 'empty set', noun: `empty set ${after}` };
         return { brief: text.length > 12 ? counted(value.length, 'element') : text, noun: `set ${text} ${after}` };
       },

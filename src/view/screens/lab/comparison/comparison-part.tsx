@@ -75,13 +75,14 @@ function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
   const words = useFocus<HTMLParagraphElement>(comparison);
   const name = <b>{comparison.change.name.replace(/\.$/, '')}. </b>;
   const warning = warningOf(comparison);
-  if (warning === null)
+  if (warning === null) {
     return (
       <p class={css.finding} ref={words}>
         {name}
         {sentence}
       </p>
     );
+  }
   const { label, text, tone, unsafe } = warning;
   return (
     <>

@@ -18,7 +18,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
   const nodes = order
     .filter((node) => !isCompared || !clients.includes(node))
     .map((node) => ({ node, summary: summaryOf(config, world, node) }));
-  if (!isCompared)
+  if (!isCompared) {
     return (
       <dl class={css.holdings}>
         {nodes.map(({ node, summary }) => (
@@ -44,6 +44,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
         ))}
       </dl>
     );
+  }
   const headings = guide.columns ?? {};
   const columns = Object.keys(headings) as FactColumn[];
   const rowName = nodes.find(({ summary }) => summary.row)?.summary.row?.name;

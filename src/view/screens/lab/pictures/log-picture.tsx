@@ -29,12 +29,13 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
   const cellsOf = (row: LogRow, isStruck: boolean) => {
     const match = leader?.followers?.find(({ node }) => node === row.node)?.match;
     const cells = columns.map((index) => (isStruck ? row.struck.get(index ?? 0) : row.cells[(index ?? 0) - 1]));
-    if (!isStruck && row.cells.length > 0 && !cells.some(Boolean))
+    if (!isStruck && row.cells.length > 0 && !cells.some(Boolean)) {
       return (
         <td class={css.earlier} colSpan={columns.length}>
           ends at entry {row.cells.length}
         </td>
       );
+    }
     return cells.map((cell, place) => (
       <td
         key={columns[place]}

@@ -69,9 +69,10 @@ export function messagesAt(
     add(flight, last.move.kind === 'drop' ? 'lost' : 'cause');
   }
   const isCrowded = moment.at === 0 && moment.world.network.length > setUp.order.length;
-  for (const flight of flightsAt(moment))
+  for (const flight of flightsAt(moment)) {
     if (isCrowded && before.network.includes(flight.packet)) add({ ...flight, kind: 'routine' }, 'stale');
     else add(flight, 'moving');
+  }
   return drawn;
 }
 

@@ -73,7 +73,7 @@ export function Moving({ model, looks, room, onMessage }: MovingProps) {
 
 /** The wire of a lost message ends half-way. */
 function Wire({ from, to, state }: Pick<DrawnMessage, 'from' | 'to' | 'state'>) {
-  if (state === 'lost')
+  if (state === 'lost') {
     return (
       <path
         class={css.carrying}
@@ -81,6 +81,7 @@ function Wire({ from, to, state }: Pick<DrawnMessage, 'from' | 'to' | 'state'>) 
         d={`M${along(from, to, 0).join(' ')}L${along(from, to, 0.5).join(' ')}`}
       />
     );
+  }
   const degrees = degreesOf(from.at, to.at);
   return (
     <g class={css.carrying} data-state={state}>

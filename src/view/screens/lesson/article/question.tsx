@@ -85,12 +85,13 @@ function rowsOf({ options, ending = '' }: QuestionProps, record: StepRecord, tur
     const judged = (isRight: boolean, words: Omit<VerdictProps, 'children'>): readonly AnswerOption[] => [
       { ...row, isRight, why: <Verdict {...words}>{row.why}</Verdict> },
     ];
-    if (option === missed)
+    if (option === missed) {
       return judged(false, {
         turn,
         before: 'Not quite.',
         after: answer ? `${solution} ${ending}` : 'Try again, or show the answer.',
       });
+    }
     if (!answer) return [{ ...row, why: undefined, isRight: misses.includes(option.id) ? false : undefined }];
     if (!option.isRight) return [];
     if (missed) return [{ ...row, isRight: true }];

@@ -86,7 +86,7 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
   // A verdict on the last attempt would be taken for one on the moves that are being made.
   const parts = { hint, confirm, mistake: isMoving ? undefined : props.mistake, ...loss };
   const { scenery, setting } = setUp;
-  if (scenery)
+  if (scenery) {
     return {
       ...parts,
       picture: (
@@ -102,6 +102,7 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
         />
       ),
     };
+  }
   const caption = made.length > 0 ? told(made) : <WhatToTap {...board} />;
   return {
     ...parts,
