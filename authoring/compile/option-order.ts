@@ -55,7 +55,8 @@ function stepShuffled(step: Step, seed: string): Step {
 }
 
 function outageShuffled(outage: OutageFile): OutageFile {
-  const [causeSeed, remedySeed] = [`${outage.id}:cause`, `${outage.id}:remedy`];
+  const causeSeed = `${outage.id}:cause`;
+  const remedySeed = `${outage.id}:remedy`;
   if ('frames' in outage) {
     return {
       ...outage,

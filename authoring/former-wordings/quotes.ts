@@ -63,10 +63,12 @@ const rewordingsOf = ({ protocol, names = [] }: Quoted, kind: PhraseKind): reado
  * marks any list of servers, also on a board that the player has reached in another way.
  */
 function pieceInPlaceOf(quote: string, former: string, present: string): string {
-  const [before, after] = [wordsOf(former), wordsOf(present)];
+  const before = wordsOf(former);
+  const after = wordsOf(present);
   const head = sharedStart(before, after);
   const tail = sharedStart(before.slice(head.length).toReversed(), after.slice(head.length).toReversed());
-  const [headLength, tailLength] = [head.join('').length, tail.join('').length];
+  const headLength = head.join('').length;
+  const tailLength = tail.join('').length;
   const start = former.indexOf(quote);
   const rest = former.length - start - quote.length;
   return present.slice(Math.min(start, headLength), present.length - Math.min(rest, tailLength)).trim() || present;

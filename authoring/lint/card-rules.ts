@@ -50,7 +50,8 @@ function formIssues(card: Located<Card>): readonly ContentIssue[] {
 function factIssues(card: Located<Card>): readonly ContentIssue[] {
   if (card.value.answer === undefined) return [];
   const answer = plainText(card.value.answer);
-  const [words, listed] = [countWords(answer), longestList(answer)];
+  const words = countWords(answer);
+  const listed = longestList(answer);
   return [
     ...issueIf(isYesNo(plainText(card.value.prompt), answer), card, 'prompt', 'do not ask a yes-or-no question'),
     ...issueIf(words > mostWordsOfAnswer, card, 'answer', `${words} words; an answer has at most ${mostWordsOfAnswer}`),

@@ -5,7 +5,8 @@ import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
 import { lengthIssues } from './options.ts';
 
 /** A phone has room for so many letters between the board and the rules. */
-const [LONGEST_CAPTION, LONGEST_WHY] = [100, 150];
+const LONGEST_CAPTION = 100;
+const LONGEST_WHY = 150;
 
 const isRight = ({ why }: { readonly why?: string | undefined }): boolean => why === undefined;
 

@@ -20,7 +20,8 @@ function drawingIssues(located: Located<Drawing>): readonly ContentIssue[] {
     ...notes.flatMap(({ at }, index) => outside(`notes[${index}].at`, at)),
     ...wires.flatMap((wire, index) =>
       (['from', 'to'] as const).flatMap((key) => {
-        const [end, path] = [wire[key], `wires[${index}].${key}`];
+        const end = wire[key];
+        const path = `wires[${index}].${key}`;
         if (typeof end !== 'string') return outside(path, end);
         return issueIf(!ids.includes(end), located, path, `the drawing has no node ${end}`);
       }),

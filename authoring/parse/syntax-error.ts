@@ -45,7 +45,8 @@ function placeOf(text: string, { error, offset }: ParseError): Place {
       // The scanner skips comments, so the error may lie before this token.
       const line = text.slice(0, offset).split(/\r\n?|\n/).length;
       const wrong = token.offset === offset ? token : tokenAt(offset, 2, line);
-      const [code, bracket] = [printParseErrorCode(error), brackets.at(-1)];
+      const code = printParseErrorCode(error);
+      const bracket = brackets.at(-1);
       return { code, token: { ...wrong, line }, previous, bracket, rest: text.slice(offset) };
     }
     if (token.text === '{' || token.text === '[') brackets.push(token);

@@ -111,7 +111,8 @@ function wordsOfTwin(
   if (fact === undefined || instead === undefined) {
     return failed(issueAt(written, 'twin', 'a twin has fact and instead, or a picture, or all three'));
   }
-  const [inText, inPrompt] = [text?.split(fact), prompt.split(fact)];
+  const inText = text?.split(fact);
+  const inPrompt = prompt.split(fact);
   const times = (inText?.length ?? 1) + inPrompt.length - 2;
   const where = text === undefined ? 'the prompt' : 'the text or the prompt';
   if (times !== 1) return failed(issueAt(written, 'twin.fact', `it must stand in ${where} once, not ${times} times`));

@@ -17,10 +17,12 @@ interface Change {
 
 /** Returns `second` too, because a part needs an id before it can be outlined. */
 export function comparedPicture(first: Picture, second: Picture): { picture: Picture; difference: PictureDifference } {
-  const [before, after] = [withIds(first), withIds(second)];
+  const before = withIds(first);
+  const after = withIds(second);
   const changes = first.kind === second.kind ? changesBetween(before, after) : [];
   const words = (side: 'before' | 'after'): string => changes.flatMap((change) => change[side] ?? []).join(';\n');
-  const [fact, instead] = [words('before'), words('after')];
+  const fact = words('before');
+  const instead = words('after');
   // If parts were only added or removed, or something else has changed, the author's descriptions say it better.
   const isNamed = fact !== '' && instead !== '' && fact !== instead;
   return {
@@ -50,9 +52,11 @@ function changesBetween(before: Picture, after: Picture): readonly Change[] {
   // The headings of a log only number its cells.
   if (after.kind === 'logs') lists.delete('columns');
   return [...lists].flatMap((list) => {
-    const [olds, news] = [partsById(before, list), partsById(after, list)];
+    const olds = partsById(before, list);
+    const news = partsById(after, list);
     return [...new Set([...olds.keys(), ...news.keys()])].flatMap((id): readonly Change[] => {
-      const [old, now] = [olds.get(id), news.get(id)];
+      const old = olds.get(id);
+      const now = news.get(id);
       if (isDeepStrictEqual(old, now)) return [];
       const words = {
         before: old && partInWords(before, list, old, now),
@@ -83,7 +87,8 @@ const newMembers = (old: Part, now: Part): readonly string[] =>
   (now['nodes'] as string[]).filter((id) => !(old['nodes'] as string[]).includes(id));
 
 function changedCells(old: Part, now: Part): readonly number[] {
-  const [olds, news] = [old['cells'] as unknown[], now['cells'] as unknown[]];
+  const olds = old['cells'] as unknown[];
+  const news = now['cells'] as unknown[];
   const indexes = Array.from({ length: Math.max(olds.length, news.length) }, (_, index) => index);
   return indexes.filter((index) => !isDeepStrictEqual(olds[index], news[index]));
 }

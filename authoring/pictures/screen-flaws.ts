@@ -84,7 +84,8 @@ function networkFlaws(canvas: Canvas, zones: readonly { id: string; nodes: reado
 
 /** Whether a line comes close to a point somewhere between its ends. */
 function passes([fromX, fromY]: Point, [toX, toY]: Point, [x, y]: Point): boolean {
-  const [across, down] = [toX - fromX, toY - fromY];
+  const across = toX - fromX;
+  const down = toY - fromY;
   const share = ((x - fromX) * across + (y - fromY) * down) / (across ** 2 + down ** 2);
   return share > 0 && share < 1 && Math.hypot(fromX + share * across - x, fromY + share * down - y) < 15;
 }

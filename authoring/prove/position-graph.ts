@@ -33,7 +33,8 @@ export function reducerOf({ game, round: { system, goal, guide } }: RoundInPlay)
 export function positionGraph(play: RoundInPlay, limit: number): PositionGraph | undefined {
   const { game, round, start } = play;
   const { system } = game;
-  const [isGoal, reduce] = [testOf(round.goal, game), reducerOf(play)];
+  const isGoal = testOf(round.goal, game);
+  const reduce = reducerOf(play);
   const state = reduce(lastState(replayAll(system, start).replay));
   const opening: Position = { state, depth: 0, origin: undefined, next: [], distance: Infinity };
   const byKey = new Map([[system.key(state), opening]]);

@@ -34,7 +34,8 @@ interface SaidMove {
 }
 
 function isRepeat(solution: readonly SaidMove[], before: readonly SaidMove[]): boolean {
-  const [own, earlier] = [solution.filter(({ isGiven }) => !isGiven), before.filter(({ isGiven }) => !isGiven)];
+  const own = solution.filter(({ isGiven }) => !isGiven);
+  const earlier = before.filter(({ isGiven }) => !isGiven);
   const isAmong = (some: readonly SaidMove[], others: readonly SaidMove[], key: 'sentence' | 'kind'): boolean =>
     some.length > 0 && some.every((move) => others.some((other) => other[key] === move[key]));
   return isAmong(own, earlier, 'sentence') || (isAmong(own, earlier, 'kind') && isAmong(earlier, solution, 'kind'));

@@ -59,7 +59,8 @@ export const solutionOf = remembered((ask: AskOf<'move'>): Result<Solution, stri
 
 /** A shortest way on the board that puts the goal out of reach. It has no moves if the step would not work. */
 export const missOf = remembered((ask: AskOf<'move'>): Miss => {
-  const [game, solution] = [gameFor(ask.system), solutionOf(ask)];
+  const game = gameFor(ask.system);
+  const solution = solutionOf(ask);
   if (!game.ok || !solution.ok) return { moves: [] };
   const play = stepPlay(game.value, { ...ask, solution: solution.value });
   const open: Solution[] = [[]];

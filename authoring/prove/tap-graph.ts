@@ -26,16 +26,20 @@ export interface TapGraph {
 }
 
 /** The search stops after so many positions, as soon as it has found what it `seeks`. */
-const [ENOUGH, MOST] = [3000, 50_000];
+const ENOUGH = 3000;
+const MOST = 50_000;
 
 export function tapGraph(play: RoundInPlay, seeks: (node: TapNode) => boolean): TapGraph {
   const { game, round, start } = play;
   const { system } = game;
-  const [isGoal, reduce] = [testOf(round.goal, game), reducerOf(play)];
+  const isGoal = testOf(round.goal, game);
+  const reduce = reducerOf(play);
   const opening: TapNode = { state: lastState(replayAll(system, start).replay), path: start, taps: [], isGoal: false };
   const byKey = new Map([[system.key(reduce(opening.state)), opening]]);
-  const [losses, bundles] = [[] as TapNode[], new Set<Tap['bundle']>()];
-  let [expanded, isFound] = [0, false];
+  const losses = [] as TapNode[];
+  const bundles = new Set<Tap['bundle']>();
+  let expanded = 0;
+  let isFound = false;
   const nodeAfter = (from: TapNode, tap: Tap): TapNode => {
     const moves = [...tap.moves, ...(tap.mistake?.playsOut ?? [])];
     const state = moves.reduce((before, index) => system.apply(before, system.moves(before)[index]), from.state);

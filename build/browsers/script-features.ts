@@ -89,7 +89,8 @@ function usesIn({ file, code }: Script, own: Readonly<Record<'variables' | 'prop
     },
     MemberExpression: (node) => {
       if (node.optional) add(uses.tested, lastName(node.object));
-      const [object, property] = [variableName(node.object), propertyName(node)];
+      const object = variableName(node.object);
+      const property = propertyName(node);
       if (object !== undefined && property !== undefined) {
         uses.globals.add(globalObjects.has(object) ? property : `${object}.${property}`);
       }

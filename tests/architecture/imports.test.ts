@@ -25,7 +25,8 @@ const partOf = (file: string): string | undefined =>
 
 /** Which rule an import breaks, or `null` if it is allowed. */
 function brokenRule({ from, to, isType }: Omit<Import, 'isDynamic'>): string | null {
-  const [folder, other] = [folderOf(from)!, folderOf(to)];
+  const folder = folderOf(from)!;
+  const other = folderOf(to);
   if (screenOf(from) && screenOf(to) && screenOf(from) !== screenOf(to)) return 'a screen imports no other screen';
   const part = partOf(to);
   if (part !== undefined && part !== partOf(from) && folder !== 'authoring') {

@@ -118,7 +118,8 @@ describe('what this course promises beyond the content format', () => {
       expect(options, title).not.toEqual([]);
       const textsOf = (isRight: boolean) =>
         options.filter((option) => (option.isRight ?? false) === isRight).map(({ text }) => text);
-      const [right, elsewhere] = [meaningfulWords(textsOf(true)), meaningfulWords([prompt, ...textsOf(false)])];
+      const right = meaningfulWords(textsOf(true));
+      const elsewhere = meaningfulWords([prompt, ...textsOf(false)]);
       const words = [...meaningfulWords([title])].filter((word) => right.has(word) && !elsewhere.has(word));
       return words.map((word) => `${title}: ${word}`);
     });

@@ -5,7 +5,8 @@ import { hashText, randomFrom, shuffled } from '#base/random.ts';
 test('the same seed gives the same numbers, each at least 0 and below 1', () => {
   fc.assert(
     fc.property(fc.integer(), (seed) => {
-      const [one, other] = [randomFrom(seed), randomFrom(seed)];
+      const one = randomFrom(seed);
+      const other = randomFrom(seed);
       for (let draw = 0; draw < 20; draw++) {
         const number = one();
         expect(number).toBe(other());

@@ -131,7 +131,8 @@ test('a word that names no step is refused beside one that does, also after "cha
 });
 
 test('what several steps need runs once and before them, even if it is not named, and they fail without it', async () => {
-  const [site, broken] = [ends('site', 'passed'), ends('broken site', 'FAILED')];
+  const site = ends('site', 'passed');
+  const broken = ends('broken site', 'FAILED');
   const needing = (name: string, needed: TestStep): TestStep => ({ ...ends(name, 'passed'), needs: [needed] });
   const stages = [[[needing('walk', site)], [needing('update', site)]], [[needing('sync', broken)]]];
   expect((await run(stages, 'walk', 'update')).lines.slice(1, -2)).toEqual([

@@ -8,7 +8,8 @@ vi.mock('node:path', async (original) => {
 });
 
 test('on Windows, the check for old browsers still knows the libraries that test for a feature themselves', () => {
-  const [error, code] = [vi.fn<(message: string) => void>(), 'Error.captureStackTrace(error)'];
+  const error = vi.fn<(message: string) => void>();
+  const code = 'Error.captureStackTrace(error)';
   const modules = { 'C:/quorum/node_modules/fzstd/index.mjs': { code }, 'C:/quorum/src/a.ts': { code } };
   const check = browserCheck('C:\\quorum').generateBundle as (options: unknown, bundle: unknown) => void;
   check.call({ error }, {}, { app: { type: 'chunk', modules } });

@@ -25,7 +25,8 @@ export function patched(before: string, diff: string): string {
     const lines = place.split('\n').filter((line) => line !== '');
     const withoutSign = (sign: string) =>
       lines.flatMap((line) => (line.startsWith(sign) ? [] : [`${line.slice(1)}\n`])).join('');
-    const [old, changed] = [withoutSign('+'), withoutSign('-')];
+    const old = withoutSign('+');
+    const changed = withoutSign('-');
     const found = source.split(old).length - 1;
     if (found !== 1) throw new Error(`These lines are in the file ${found} times instead of once:\n${old}`);
     return source.replace(old, () => changed);

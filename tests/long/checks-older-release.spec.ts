@@ -41,7 +41,8 @@ test(
   `${EXTRA_STEPS_RELEASE} agrees on a pass with eight, shows no failure for a left attempt, and its own result counts`,
   olderReleases,
   async ({ newDevice, code }) => {
-    const [phone, laptop] = [await newDevice(EXTRA_STEPS_RELEASE), await newDevice()];
+    const phone = await newDevice(EXTRA_STEPS_RELEASE);
+    const laptop = await newDevice();
     for (const page of [phone, laptop]) await fixDraws(page.context());
     const begun = await startInRelease(phone);
     // An attempt without an answer would not count as begun.

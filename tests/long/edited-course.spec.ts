@@ -50,7 +50,9 @@ function copyOf(source: string, name: string) {
 /** Rewords a card, and adds a card, a check question, a question to ask and a key concept with only the required keys. */
 function ourCourseWithAdditions(): string {
   const { folder, read, write } = copyOf('content/distributed-systems', 'ours');
-  const [module, concept, cardsFile] = ['5.1', 'added-concept', 'modules/5.1/cards/slow-or-dead.json'];
+  const module = '5.1';
+  const concept = 'added-concept';
+  const cardsFile = 'modules/5.1/cards/slow-or-dead.json';
   const [{ cards }, released] = [read(cardsFile), read('released.json')];
   const first = cards.find(({ id }: { id: string }) => id in released);
   const others = cards.filter((each: object) => each !== first);

@@ -110,7 +110,8 @@ test('the packed file installs, serves and exports a course that works offline',
 test('an export is the same as a build for its base path', otherInstalls, ({ folder }) => {
   buildSite({ outDir: folder, base: thisVersionBelow.base });
   // A script differs if the minifier has computed something from the placeholder base path, such as its length.
-  const [exported, built] = [comparable(thisVersionBelow.outDir), comparable(folder)];
+  const exported = comparable(thisVersionBelow.outDir);
+  const built = comparable(folder);
   const differing = exported.filter((file, index) => file !== built[index]).map((file) => file.split('\n', 1)[0]);
   expect([exported.length, differing]).toEqual([built.length, []]);
 });

@@ -85,12 +85,10 @@ test.describe(`the course of ${FIRST_RELEASE}`, otherCourses, () => {
       }
       await expect(page.getByRole('heading', { name: 'Solved' })).toBeFocused();
     };
-    const [pay, first, retry, second] = [
-      'Customer pays 20',
-      '(try 1) reaches Shop',
-      'times out',
-      '(try 2) reaches Shop',
-    ];
+    const pay = 'Customer pays 20';
+    const first = '(try 1) reaches Shop';
+    const retry = 'times out';
+    const second = '(try 2) reaches Shop';
 
     await openPuzzle(page, 'puzzles/charged-twice/');
     await expect(page.getByRole('region', { name: 'Goal' })).toContainText('The shop has charged 0 times');

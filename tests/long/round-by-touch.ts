@@ -97,7 +97,8 @@ export async function playByTouch(
     const shape = await shapeNow();
     if (shape !== firstShape) tally.flaws.push(`${where}: the board went from ${firstShape} to ${shape}`);
     const { replay } = replayAll(game.system, path.slice(0, tap.from));
-    const [state, index] = [lastState(replay), tap.moves[0]!];
+    const state = lastState(replay);
+    const index = tap.moves[0]!;
     const handle = game.handles(state, game.system.moves(state)[index])[0]!;
     const recent = recentChips(
       chipsOf(boardOfReplay(game, replay).state),

@@ -27,10 +27,8 @@ for (const [name, start] of [
     if (reason !== null) console.warn(reason);
     test.skip(reason !== null, reason ?? '');
     const server = await start(new URL(site.url).origin);
-    const [phones, tablets] = [
-      await browser.newContext({ baseURL: site.url }),
-      await browser.newContext({ baseURL: site.url }),
-    ];
+    const phones = await browser.newContext({ baseURL: site.url });
+    const tablets = await browser.newContext({ baseURL: site.url });
     try {
       const storage = await server.newStorage();
       const isStorage = (url: URL): boolean => url.origin !== new URL(site.url).origin;

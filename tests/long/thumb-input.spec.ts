@@ -65,7 +65,8 @@ test('on a page that scrolls, the handle of a step drags it, and its text scroll
 
 test('taps and keys make pairs, and nothing moves', async ({ page }) => {
   await ask(page, 'matching');
-  const [left, right] = [page.locator('[name="left"]'), page.locator('[name="right"]')];
+  const left = page.locator('[name="left"]');
+  const right = page.locator('[name="right"]');
   const box = await right.last().boundingBox();
   await left.first().tap();
   await right.last().tap();

@@ -100,7 +100,8 @@ test.each([
 test.each(releases)('no section or check of %s reopens', async (release) => {
   const { progress } = (await graduate(release)).services;
   const { modules } = files.get('track') as TrackIndex;
-  const [read, checks] = [await valueOf(progress.rows('section')), await valueOf(progress.rows('check'))];
+  const read = await valueOf(progress.rows('section'));
+  const checks = await valueOf(progress.rows('check'));
   const sections = modules.flatMap((module) => module.sections);
   expect(sections.map(({ id }) => id).toSorted()).toEqual(read.map(({ section }) => section).toSorted());
   expect(sections.filter((section) => isAddedSince(section, now.at))).toEqual([]);

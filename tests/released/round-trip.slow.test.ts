@@ -51,7 +51,8 @@ const whole = { leftOut: [], missing: 0 };
 
 test('a backup with every kind of event goes through 4fa14d85 and back, and loses nothing', async () => {
   const first = await writeEverything('first');
-  const [old, last] = [open(released, 'old'), open(today, 'last')];
+  const old = open(released, 'old');
+  const last = open(today, 'last');
   const there = await valueOf(old.backup.restore((await valueOf(first.backup.exportBackup())).text));
   expect(there).toMatchObject({ ...whole, added: everything.length });
   expect(there.ofUnknownKind).toBeGreaterThan(writingKinds.length);

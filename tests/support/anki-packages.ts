@@ -50,7 +50,8 @@ export const cloze: TestType = {
 
 /** Anki counts due days from this study day. The collection was made at 04:00 in Tokyo, which in UTC is the day before. */
 export const FIRST_DAY = 19_000;
-const [CREATED_SECONDS, MINUTES_WEST] = [FIRST_DAY * 86_400 - 5 * 3600, -540];
+const CREATED_SECONDS = FIRST_DAY * 86_400 - 5 * 3600;
+const MINUTES_WEST = -540;
 
 const sqlite = await initSqlite();
 const bytesOf = (text: string) => new TextEncoder().encode(text);
@@ -106,7 +107,8 @@ export function ankiDatabase(notes: readonly TestNote[], isSchema18: boolean): U
   database.exec(`CREATE TABLE col (crt, conf, models, decks); CREATE TABLE revlog (id, cid, ease, type, factor);
     CREATE TABLE notes (id integer PRIMARY KEY, guid, mid, tags, flds);
     CREATE TABLE cards (id integer PRIMARY KEY, nid, did, ord, type, queue, due, ivl, factor, odue, odid, data, flags); BEGIN`);
-  const [types, decks] = [[...new Set(notes.map(({ type = basic }) => type))], ['']];
+  const types = [...new Set(notes.map(({ type = basic }) => type))];
+  const decks = [''];
   const deckId = (name: string) => (decks.includes(name) ? decks.indexOf(name) : decks.push(name) - 1);
   let id = 0;
   for (const [index, { guid = `guid${index}`, type = basic, fields, tags = '', cards }] of notes.entries()) {

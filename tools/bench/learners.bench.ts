@@ -16,7 +16,8 @@ import type { Measured } from './measure.ts';
 /** Lets each simulated learner study for 90 days with the default settings, once with Quorum and once with SM-2. */
 export async function* benchLearners({ patience: { scale } }: Bench): AsyncIterable<Measured> {
   for (const name of learnerNames.slice(0, Math.ceil(scale * learnerNames.length))) {
-    const [one, same] = [createLearner(name, 1), createLearner(name, 1)];
+    const one = createLearner(name, 1);
+    const same = createLearner(name, 1);
     const measured = wordsOf(await studyWithQuorum(one, {}), one);
     yield { what: `${name} learner, Quorum`, measured, budget: '87 to 93 %, ≤ 15 min' };
     yield { what: `${name} learner, SM-2`, measured: wordsOf(studyWithSm2(same), same), budget: '' };

@@ -65,7 +65,8 @@ export async function* benchShapes({ patience: { scale } }: Bench): AsyncIterabl
     const large = Math.round(characters * scale);
     // The first run also compiles the code.
     await work(large / 10);
-    const [shortMs, longMs] = [await processorMs(() => work(large / 10)), await processorMs(() => work(large))];
+    const shortMs = await processorMs(() => work(large / 10));
+    const longMs = await processorMs(() => work(large));
     yield {
       what: `${what}, ${counted(large / 10)} and ${counted(large)} characters`,
       measured: `${milliseconds(shortMs)}, ${milliseconds(longMs)}`,

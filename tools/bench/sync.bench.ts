@@ -112,7 +112,9 @@ function bodyOf(event: LogEvent): EventBody {
 /** A repository as daily use leaves it, with many small files. */
 async function storageWith(github: FakeGitHub, history: readonly LogEvent[]): Promise<Pairing> {
   const pairing = { access: (await github.newStorage()).access, key: newKey() };
-  const [key, device, files] = [await importKey(pairing.key), newToken(), [...github.repositories.values()].at(-1)];
+  const key = await importKey(pairing.key);
+  const device = newToken();
+  const files = [...github.repositories.values()].at(-1);
   const texts = [''];
   for (const event of history) {
     if ((texts.at(-1)?.length ?? 0) >= OPEN_FILE_CHARACTERS) texts.push('');

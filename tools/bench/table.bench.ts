@@ -82,7 +82,8 @@ async function moveInPage(count: number): Promise<readonly number[]> {
     [...document.querySelectorAll('button')].find(({ textContent }) => textContent === 'Keep playing')?.click();
     await stopwatch.painted();
     await new Promise((resolve) => setTimeout(resolve, 100));
-    const [before, start] = [drawn(), performance.now()];
+    const before = drawn();
+    const start = performance.now();
     document.querySelector<HTMLElement>('[data-lane][data-makes]')?.click();
     await stopwatch.painted();
     times.push(performance.now() - start);

@@ -42,10 +42,8 @@ async function pasteSheet(page: Page): Promise<void> {
 
 /** Has imported an earlier version of the sheet, and then edited one of its cards and deleted the other. */
 async function changedImportedCards(learner: Learner): Promise<void> {
-  const [lease, gateway] = [
-    'How long is the lease of our billing job?',
-    'Our gateway waits {{c1::2 seconds}} and retries {{c2::once}}.',
-  ];
+  const lease = 'How long is the lease of our billing job?';
+  const gateway = 'Our gateway waits {{c1::2 seconds}} and retries {{c2::once}}.';
   const [leaseKey = '', gatewayKey = ''] = [lease, gateway].map((prompt) => checksumOf(`0 \n${prompt}`));
   const imported = [
     { key: leaseKey, texts: { prompt: lease, answer: '20 seconds.', tags: 'billing', import: 'team.csv' } },

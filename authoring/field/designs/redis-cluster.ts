@@ -205,7 +205,8 @@ export class LiveRedis implements LiveCluster<Move> {
     if (server === this.#master) return;
     await this.#delays.get(server)?.();
     const isLinked = async (): Promise<boolean> => {
-      const [own, masters] = [await server.ask('INFO replication'), await this.#master.ask('INFO replication')];
+      const own = await server.ask('INFO replication');
+      const masters = await this.#master.ask('INFO replication');
       return own.includes('master_link_status:up') && own.includes(/master_replid:\w+/.exec(masters)?.[0] ?? 'none');
     };
     await waitFor(`${server.name} to follow`, isLinked, patiently);
@@ -223,7 +224,8 @@ export class LiveRedis implements LiveCluster<Move> {
   async #awaitFailover(expected: RedisProcess): Promise<void> {
     const isNew = (one?: RedisProcess): RedisProcess | undefined => (one === this.#master ? undefined : one);
     const chosen = await waitFor('a failover', async () => isNew(await this.#namedMaster()), patiently);
-    const [from, to] = [this.#servers.indexOf(chosen), this.#servers.indexOf(expected)];
+    const from = this.#servers.indexOf(chosen);
+    const to = this.#servers.indexOf(expected);
     [this.#servers[from], this.#servers[to]] = [expected, chosen];
     [chosen.name, expected.name] = [expected.name, chosen.name];
     this.#master = chosen;

@@ -44,7 +44,8 @@ export async function tryLists(root: string, lists: readonly PrintedList[], shel
     writeFileSync(join(folder, 'shop.py'), shop?.lines.join('\n') ?? '');
     const terminal = { shell, folder, environment: pointingAt(ports, folder) };
     for (const { id, lines } of lists) {
-      const [state, traces] = [await bystanders.state(), tracesIn(folder)];
+      const state = await bystanders.state();
+      const traces = tracesIn(folder);
       const shown = await paste(lines, terminal);
       const errors = [
         (stop ?? outcomes[id])?.test(shown) !== true && `it does not show ${stop ?? outcomes[id]}`,

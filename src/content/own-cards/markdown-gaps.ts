@@ -4,7 +4,8 @@
  */
 import type { WordRun } from './own-card-sides.ts';
 
-const [OPEN, CLOSE] = ['\u2e20', '\u2e21'];
+const OPEN = '\u2e20';
+const CLOSE = '\u2e21';
 
 export interface MarkedGaps {
   readonly source: string;

@@ -18,7 +18,8 @@ export interface Difference {
 }
 
 export function differenceOf(side: SideVersion, other: SideVersion): Difference {
-  const [ours, theirs] = [tokensOf(markdownOf(side)), tokensOf(markdownOf(other))];
+  const ours = tokensOf(markdownOf(side));
+  const theirs = tokensOf(markdownOf(other));
   const shown = runsOf(ours, theirs);
   if ([...shown, ...runsOf(theirs, ours)].some(({ isGap }) => isGap) || side.text === other.text) return { shown };
   return { shown, typed: runsOf(typedTokensOf(side), typedTokensOf(other)) };
@@ -79,10 +80,12 @@ const MOST_COMPARISONS = 1_000_000;
 /** The words that are not in a longest common subsequence of both lists. */
 function changedAmong(words: readonly Token[], others: readonly Token[]): ReadonlySet<Token> {
   const shorter = Math.min(words.length, others.length);
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < shorter && words[start]?.text === others[start]?.text) start++;
   while (start + end < shorter && words.at(-1 - end)?.text === others.at(-1 - end)?.text) end++;
-  const [ours, theirs] = [words.slice(start, words.length - end), others.slice(start, others.length - end)];
+  const ours = words.slice(start, words.length - end);
+  const theirs = others.slice(start, others.length - end);
   const changed = new Set(ours);
   if (ours.length * theirs.length > MOST_COMPARISONS) return changed;
   const width = theirs.length + 1;

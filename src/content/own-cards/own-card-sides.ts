@@ -60,7 +60,8 @@ function stretchesOf(runs: readonly WordRun[]): readonly Stretch[] {
 
 /** Each slice must lie after the one before it, so that all of them together pass through the runs only once. */
 function slicerOf(runs: readonly WordRun[]): (from: number, to: number) => readonly WordRun[] {
-  let [index, start] = [0, 0];
+  let index = 0;
+  let start = 0;
   return (from, to) => {
     const slice: WordRun[] = [];
     for (let run = runs[index]; run !== undefined; run = runs[++index]) {

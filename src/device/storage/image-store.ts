@@ -65,7 +65,8 @@ export function openImageStore(name: string): ImageStore {
     run(async (database) => {
       throwIfInterrupted();
       const transaction = database.transaction(['images', 'sizes'], 'readwrite', { durability: 'strict' });
-      const [images, sizes] = [transaction.objectStore('images'), transaction.objectStore('sizes')];
+      const images = transaction.objectStore('images');
+      const sizes = transaction.objectStore('sizes');
       const requests = [
         ...put.flatMap((image) => [images.put(image), sizes.put([image.id, image.bytes.length], image.id)]),
         ...removed.flatMap((id) => [images.delete(id), sizes.delete(id)]),

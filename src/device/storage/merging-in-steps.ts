@@ -65,7 +65,9 @@ export async function mergeInSteps(
 
 /** The batches hold the events of one card side by side, so few steps write the same card's row. */
 function* stepsOf(batches: readonly LogBatch[], stepSize: number): Generator<readonly LogBatch[]> {
-  let [step, events, rows] = [[] as LogBatch[], 0, new Set<Subject>()];
+  let step = [] as LogBatch[];
+  let events = 0;
+  let rows = new Set<Subject>();
   for (const batch of batches) {
     step.push(batch);
     events += batch.events.length;
@@ -120,7 +122,8 @@ function stepWriter(
       const late = await appendedSince(transaction, before, head, log);
       if (late === null) return false;
       for (const subject of note(late)) if (rows.has(subject)) rows.set(subject, rowOf(subject));
-      const [logStore, rowStore] = [unwrappedStore(transaction, 'log'), unwrappedStore(transaction, 'rows')];
+      const logStore = unwrappedStore(transaction, 'log');
+      const rowStore = unwrappedStore(transaction, 'rows');
       writeMany(step, (batch) => logStore.add(batch));
       writeMany([...rows], ([subject, row]) =>
         row === undefined ? rowStore.delete(subject) : rowStore.put(storedRow(subject, row)),

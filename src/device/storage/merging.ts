@@ -162,7 +162,8 @@ async function write(
   { newToken, onProgress }: MergeOptions,
 ): Promise<ReadonlySet<SubjectKind>> {
   if (fresh.length === 0) return new Set();
-  const [log, rowStore] = [unwrappedStore(transaction, 'log'), unwrappedStore(transaction, 'rows')];
+  const log = unwrappedStore(transaction, 'log');
+  const rowStore = unwrappedStore(transaction, 'rows');
   writeMany(packBatches(fresh), (batch) => log.add(batch));
   // A clock correction from another device can change the order of any two events.
   const isReordered = correctionsIn(fresh).length > 0;

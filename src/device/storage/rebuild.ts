@@ -134,7 +134,8 @@ function isSameValue(one: unknown, other: unknown): boolean {
   if (prototype !== Object.getPrototypeOf(other)) return false;
   if (one instanceof Map || one instanceof Set) return isSameValue([...one], [...(other as Iterable<unknown>)]);
   if (Array.isArray(one) ? one.length !== (other as unknown[]).length : prototype !== Object.prototype) return false;
-  const [keys, otherKeys] = [Object.keys(one), Object.keys(other)];
+  const keys = Object.keys(one);
+  const otherKeys = Object.keys(other);
   const isSameAt = (key: string, index: number): boolean =>
     key === otherKeys[index] && isSameValue(Reflect.get(one, key), Reflect.get(other, key));
   return keys.length === otherKeys.length && keys.every(isSameAt);

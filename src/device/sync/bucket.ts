@@ -44,7 +44,8 @@ export function openBucket(given: Bucket, network: SyncNetwork): Remote {
     }).sign();
     const reply = await sendRequest(network, url, { method, headers, ...(body && { body }) });
     if (!reply.ok || reply.value.status < 400) return reply;
-    const [xml, cause] = [textIn(reply.value), causeOfRefusal(reply.value, access, network.nowMs())];
+    const xml = textIn(reply.value);
+    const cause = causeOfRefusal(reply.value, access, network.nowMs());
     const serverMs = Date.parse(elementIn(xml, 'ServerTime') ?? reply.value.headers.get('date') ?? '');
     if (cause.kind === 'wrong-clock' && skewMs === null && !Number.isNaN(serverMs)) {
       skewMs = serverMs - network.nowMs();

@@ -69,7 +69,8 @@ function nextDraft(state: ImageSync, waiting: readonly TooLargeImage[]): Draft {
     bundles.find((bundle) => bundle.isWrittenHere && hasRoom(bundle));
 
   const ids = replaced ? [...idsIn(replaced)] : [];
-  let [added, bytes] = [0, bytesOf(ids)];
+  let added = 0;
+  let bytes = bytesOf(ids);
   for (const image of waiting) {
     const grownBytes = bytes + bundleBytes([image.bytes]) - bundleBytes([]);
     if (added > 0 && grownBytes > mostBytes) break;

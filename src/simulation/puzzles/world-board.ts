@@ -54,10 +54,12 @@ function timingOf(
   if (other?.kind !== 'invoked') return undefined;
   const asked = history[own];
   const isOver = earlier.some(({ kind, operation }) => kind === 'returned' && operation === other.operation);
-  const [when, request] = [isOver ? 'after' : 'during', `“${config.protocol.labels.request(other.request)}”`];
+  const when = isOver ? 'after' : 'during';
+  const request = `“${config.protocol.labels.request(other.request)}”`;
   // A client’s card says what it has asked for, but that of a server does not.
   if (isOnClient || asked?.kind !== 'invoked') return `began ${when} ${request}`;
   const isSame = JSON.stringify(asked.request) === JSON.stringify(other.request);
-  const [ownRequest, whose] = [`“${config.protocol.labels.request(asked.request)}”`, nodeName(config, other.node)];
+  const ownRequest = `“${config.protocol.labels.request(asked.request)}”`;
+  const whose = nodeName(config, other.node);
   return `${ownRequest} came ${when} ${isSame ? `that of ${whose}` : request}`;
 }

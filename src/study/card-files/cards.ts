@@ -55,7 +55,8 @@ export async function readCards(
   for (const [index, row] of table.rows.entries()) {
     if (index % 50 === 0) await pause(index / table.rows.length);
     const type = noteTypeOf(table, row);
-    const [columns, last] = [columnsByType.get(type), cards.at(-1)];
+    const columns = columnsByType.get(type);
+    const last = cards.at(-1);
     if (last && continuesAnswer(table, row)) {
       cards[cards.length - 1] = { ...last, text: withLine(last.text, row.cells[0]) };
       remarks.push({ row, kind: 'continued' });
@@ -272,7 +273,8 @@ function withSurplus({ separator, usualWidth, headers }: CardTable, row: Row, co
 
 /** An answer has no gaps. The back of an exported card may repeat its front, which our cards show by themselves. */
 function plainAnswer(back: string, front: string, isHtml: boolean): string {
-  const [answer, question] = [withoutGaps(back), withoutGaps(front)];
+  const answer = withoutGaps(back);
+  const question = withoutGaps(front);
   if (answer === question && hasGap(front)) return '';
   return isHtml && answer.startsWith(`${question}\n`) ? answer.slice(question.length).trim() : answer;
 }

@@ -21,7 +21,8 @@ const LONGEST_VALUE = 300;
 export const declarationsIn = (text: string): readonly Declaration[] =>
   text.split(';').flatMap((declaration) => {
     const [name = '', written = ''] = declaration.split(':', 2);
-    const [property, value] = [name.trim().toLowerCase(), written.slice(0, LONGEST_VALUE).replace(/!.*/s, '').trim()];
+    const property = name.trim().toLowerCase();
+    const value = written.slice(0, LONGEST_VALUE).replace(/!.*/s, '').trim();
     const isMarker = property.startsWith('list-style') && /^["']/.test(value);
     const longhands = longhandsOf(synonyms.get(property) ?? property, isMarker ? value : value.toLowerCase());
     return Object.entries(longhands).map(([key, each = '']): Declaration => [key, each, written.includes('!')]);

@@ -70,7 +70,8 @@ function candidatesIn(sample: readonly string[]): readonly Candidate[] {
     .slice(0, MOST_CANDIDATES)
     .filter(([run]) => !/^(?:[_$<]{1,2}|[:;|])$/.test(run) && !(hasGaps && run === '::'))
     .map(([run]) => {
-      const [spaced, bare] = [measure(lines, ` ${run} `), measure(lines, run)];
+      const spaced = measure(lines, ` ${run} `);
+      const bare = measure(lines, run);
       // Without its spaces, a dash would also split "1–3", so they're kept if every line has them.
       return spaced.coverage >= bare.coverage ? spaced : bare;
     })
@@ -92,7 +93,8 @@ function isRegular(candidate: Candidate, lines: readonly string[]): boolean {
 function measure(lines: readonly string[], separator: string): Candidate {
   const positions = lines.flatMap((line) => {
     const at = line.indexOf(separator);
-    const [before, after] = [line.slice(0, Math.max(0, at)), line.slice(at + separator.length)];
+    const before = line.slice(0, Math.max(0, at));
+    const after = line.slice(at + separator.length);
     const isOption = separator === '--' && before.endsWith(' ') && /^\S/.test(after);
     return before.trim() === '' || after.trim() === '' || isOption ? [] : at;
   });

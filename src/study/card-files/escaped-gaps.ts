@@ -25,7 +25,8 @@ export const withoutSeams = (text: string): string => text.replaceAll(SEAM, '');
 /** Turns the seams into escapes, unless the text has the same gaps without them. */
 export function withEscapes(seamed: string): string {
   if (!seamed.includes(SEAM)) return seamed;
-  const [nodes, plain] = [parseClozes(seamed), withoutSeams(seamed)];
+  const nodes = parseClozes(seamed);
+  const plain = withoutSeams(seamed);
   const meant = JSON.stringify(nodes, (_, value: unknown) => (typeof value === 'string' ? withoutSeams(value) : value));
   return meant === JSON.stringify(parseClozes(plain)) ? plain : written(nodes);
 }

@@ -55,7 +55,9 @@ export function fencedCardsIn(text: string): FencedCards | null {
 /** Fenced Markdown may have code blocks of its own, and a reply that was cut off lacks its last fence. */
 function fencesIn(lines: readonly string[]): readonly Fence[] {
   const fences: Fence[] = [];
-  let [language, from, depth] = ['', 0, 0];
+  let language = '';
+  let from = 0;
+  let depth = 0;
   for (const [at, line] of lines.entries()) {
     const name = FENCE.exec(line)?.[1]?.toLowerCase();
     if (name === undefined) continue;

@@ -55,7 +55,10 @@ const TOKEN =
 /** Only the outermost folds, and none inside a cloze deletion, which hides them already. */
 function foldsIn(side: string): readonly Fold[] {
   const folds: Fold[] = [];
-  let [from, opening, depth, gaps] = [0, '', 0, 0];
+  let from = 0;
+  let opening = '';
+  let depth = 0;
+  let gaps = 0;
   for (const { 0: token, index } of side.matchAll(TOKEN)) {
     if (token.startsWith('{{')) gaps++;
     else if (token === '}}') gaps = Math.max(0, gaps - 1);
@@ -79,7 +82,8 @@ function opensFold(tag: string): boolean {
 }
 
 function partsOf(inside: string): Pick<Fold, 'summary' | 'content'> {
-  const [from, end] = [inside.search(/<summary[\s>]/i), inside.search(/<\/summary\s*>/i)];
+  const from = inside.search(/<summary[\s>]/i);
+  const end = inside.search(/<\/summary\s*>/i);
   if (from < 0 || end < from || /<details/i.test(inside.slice(0, from))) return { summary: '', content: inside };
   const to = inside.indexOf('>', end) + 1;
   return { summary: inside.slice(from, to), content: inside.slice(0, from) + inside.slice(to) };

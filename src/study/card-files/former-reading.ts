@@ -55,7 +55,8 @@ export function withRepeatsApart(cards: readonly FileCard[]): readonly FileCard[
   return cards.map((card) => {
     const { formerText, ...rest } = card;
     if (!card.row.quiz || !formerText || card.hasId) return card;
-    const [before, now] = [`${card.identity}\n${formerText.answer}`, `\n${card.text.prompt}\n${card.text.answer}`];
+    const before = `${card.identity}\n${formerText.answer}`;
+    const now = `\n${card.text.prompt}\n${card.text.answer}`;
     if (!firsts.has(before)) firsts.set(before, now);
     return firsts.get(before) === now ? card : { ...rest, identity: now };
   });

@@ -15,7 +15,8 @@ const HEADER =
 
 export function readHeaders(lines: readonly string[]): Headers {
   const values = new Map<string, string>();
-  let [count, isAnki] = [0, false];
+  let count = 0;
+  let isAnki = false;
   for (const [index, line] of lines.entries()) {
     const [, key, value = ''] = HEADER.exec(line) ?? (index === 0 ? /^(tags):(?!:)([^\t,;]*)$/.exec(line) : null) ?? [];
     const ofExcel = /^"?sep=(.)"?[,;\t]*$/i.exec(line)?.[1];

@@ -91,7 +91,8 @@ function groupsOf(
 }
 
 function written(runs: readonly LineRun[], startsLine: boolean): string {
-  const [kind, text] = [runs[0]?.kind, joined(runs)];
+  const kind = runs[0]?.kind;
+  const text = joined(runs);
   if (kind === 'markdown') return text;
   if (kind !== 'text') return withinSpaces(text, codeOf);
   return withinSpaces(text, (words) => (startsLine ? escapeMarkdown(words) : escapeMarkdown(`.${words}`).slice(1)));

@@ -34,7 +34,9 @@ function readRow(lines: readonly string[], first: number, separator: string, kee
 
 function scan(lines: readonly string[], first: number, separator: string, keepsQuotations: boolean): Scan {
   const cells: string[] = [];
-  let [last, line, hasStray] = [first, lines[first] ?? '', false];
+  let last = first;
+  let line = lines[first] ?? '';
+  let hasStray = false;
   // Files that were joined have a byte order mark in the middle.
   for (let at = line.startsWith('\uFEFF') ? 1 : 0, end = 0; at <= line.length; at = end + separator.length) {
     if (line[at] !== '"') {
@@ -43,7 +45,9 @@ function scan(lines: readonly string[], first: number, separator: string, keepsQ
       cells.push(line.slice(at, end));
       continue;
     }
-    let [earlierLines, start, quote] = ['', at + 1, at];
+    let earlierLines = '';
+    let start = at + 1;
+    let quote = at;
     for (end = -1; end < 0;) {
       quote = line.indexOf('"', quote + 1);
       if (quote < 0) {

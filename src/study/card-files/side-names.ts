@@ -12,7 +12,8 @@ export interface SideColumns {
 /** The columns of the two sides, if this row names both. */
 export function sideColumnsIn(cells: readonly string[]): SideColumns | undefined {
   const sides = cells.map(sideOf);
-  const [question, answer] = [sides.indexOf('question'), sides.indexOf('answer')];
+  const question = sides.indexOf('question');
+  const answer = sides.indexOf('answer');
   return question >= 0 && answer >= 0 ? { question, answer } : undefined;
 }
 

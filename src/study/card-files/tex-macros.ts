@@ -32,7 +32,8 @@ export function withoutMacros(sides: readonly string[]): readonly string[] {
 
 /** Adds what it takes out to `macros`. */
 function withoutDefinitions(tex: string, macros: Map<string, Macro>): string {
-  let [rest, done] = ['', 0];
+  let rest = '';
+  let done = 0;
   for (const { 0: head, 1: operator, 2: name = '', 3: count, 4: marks = '', index } of tex.matchAll(DEFINITION)) {
     if (index < done) continue;
     const group = argumentAt(tex, index + head.length);
@@ -48,7 +49,8 @@ function withoutDefinitions(tex: string, macros: Map<string, Macro>): string {
 
 function expanded(formula: string, macros: ReadonlyMap<string, Macro>): string | null {
   const command = /\\(?:[a-zA-Z]+|[^])/g;
-  let [tex, expansions] = [formula, 0];
+  let tex = formula;
+  let expansions = 0;
   for (let found = command.exec(tex); found; found = command.exec(tex)) {
     const macro = macros.get(found[0]);
     if (macro === undefined) continue;
@@ -76,7 +78,8 @@ function expanded(formula: string, macros: ReadonlyMap<string, Macro>): string |
 function argumentAt(tex: string, from: number): { readonly text: string; readonly end: number } | null {
   const token = /\\(?:[a-zA-Z]+|[^])|\S/g;
   token.lastIndex = from;
-  let [depth, start] = [0, from];
+  let depth = 0;
+  let start = from;
   for (let found = token.exec(tex); found; found = token.exec(tex)) {
     if (found[0] === '{' && depth++ === 0) start = token.lastIndex;
     else if (depth === 0) return found[0] === '}' ? null : { text: found[0], end: token.lastIndex };

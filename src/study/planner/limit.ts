@@ -82,7 +82,8 @@ export function fillSlots(
   const first = [takeDue(sorted.filter((row) => row.isSureAndWrong)), takeDue(easy)];
   // Retries can use up the time before the end of a queue that fits, so half full already counts as crowded.
   const ahead = 2 * others.length > room ? early : [];
-  const [laterDue, laterNew] = [others.filter((row) => !easy.includes(row)), fresh.filter((id) => !ahead.includes(id))];
+  const laterDue = others.filter((row) => !easy.includes(row));
+  const laterNew = fresh.filter((id) => !ahead.includes(id));
   return [...first, take(ahead, true), [...takeDue(laterDue), ...take(laterNew, true)]];
 }
 

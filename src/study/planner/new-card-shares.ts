@@ -25,7 +25,8 @@ export function newCardsToday<Card>({ planned, course, own }: NewCardSources<Car
   let ofCourse = Math.min(byPlan, Math.ceil(perDay / 2)) + course.introducedToday;
   let ofOwn = own.introducedToday;
   let courseRoom = perDay - byPlan - course.introducedToday;
-  const [courseCards, ownCards] = [course.cards.slice(0, perDay), own.cards.slice(0, perDay)];
+  const courseCards = course.cards.slice(0, perDay);
+  const ownCards = own.cards.slice(0, perDay);
   while (ofCourse + ofOwn < perDay) {
     const canTakeCourse = courseRoom > ofOwn && courseCards.length > 0;
     const isCourse = canTakeCourse && (ofCourse <= ofOwn || ownCards.length === 0);

@@ -54,7 +54,8 @@ function isSlip(typed: string, other: string): boolean {
 }
 
 function areNeighbours(one: string, other: string): boolean {
-  const [first, second] = [KEYS.get(one), KEYS.get(other)];
+  const first = KEYS.get(one);
+  const second = KEYS.get(other);
   if (first === undefined || second === undefined) return false;
   return Math.abs(first.row - second.row) <= 1 && Math.abs(first.column - second.column) <= 1;
 }

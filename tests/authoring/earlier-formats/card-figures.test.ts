@@ -14,7 +14,8 @@ function converted(figure: object) {
 }
 
 test('a timeline becomes a sequence, even if its names are too wide for a new one', () => {
-  const [ferry, quay] = ['The ferry of the north', 'Quay'];
+  const ferry = 'The ferry of the north';
+  const quay = 'Quay';
   const steps = [
     { kind: 'message', from: ferry, to: quay, label: 'call', lasts: 2 },
     { kind: 'wait', lane: ferry, label: 'paused', lasts: 2 },

@@ -32,7 +32,9 @@ test('a simulation gets its nodes and events beside it, wherever it is in the fi
 
 test('written lanes and events become the nodes and events that earlier releases wrote', () => {
   const lanes = run.nodes.map(({ id, name }) => ({ id, label: name }));
-  const [link, label, until] = [{ from: 'n0', to: 'n1' }, 'x', 9];
+  const link = { from: 'n0', to: 'n1' };
+  const label = 'x';
+  const until = 9;
   const pairs = [
     [
       { ...link, label, arrives: 2, state: 'lost' },

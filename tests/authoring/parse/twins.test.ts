@@ -132,10 +132,8 @@ test.each<[RegExp, object]>([
 });
 
 test('the picture of a question is checked like that of a step, once for both twins unless they differ', () => {
-  const [columns, rows] = [
-    ['a', 'b'].map((id) => ({ id, label: id })),
-    [{ id: 'boats', label: 'Boats', cells: ['1'] }],
-  ];
+  const columns = ['a', 'b'].map((id) => ({ id, label: id }));
+  const rows = [{ id: 'boats', label: 'Boats', cells: ['1'] }];
   const short = { kind: 'table', meaning: 'One boat.', columns, rows };
   expect(issuesAfter((fixture) => Object.assign(addTwin(fixture), { picture: short }))).toEqual([
     expect.stringMatching(/\]\.picture: .*1 cell/),

@@ -5,7 +5,8 @@ import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { courseOf, soundFixture, soundPuzzle } from '../fixture.ts';
 
 test('a lane that is no machine of the puzzle is reported with the names that exist', () => {
-  const [fixture, puzzle] = [soundFixture(), soundPuzzle()];
+  const fixture = soundFixture();
+  const puzzle = soundPuzzle();
   const rounds = [{ ...puzzle.rounds[0], system: fixturePuzzle.rounds[0]?.system }];
   fixture.puzzles.push(Object.assign(puzzle, { rounds, timeline: { lanes: ['Customer', 'Store'] } }));
   const lines = puzzleIssues(courseOf(fixture)).map(issueLine);

@@ -263,7 +263,8 @@ function damaged(
   }
   if (kind === 'cut') return bytes.subarray(0, Math.floor(at * bytes.length));
   const lines = bytes.toString('latin1').split('\n');
-  const [one, two] = [Math.floor(at * lines.length), Math.floor(other * lines.length)];
+  const one = Math.floor(at * lines.length);
+  const two = Math.floor(other * lines.length);
   const [first = '', second = ''] = [lines[one], lines[two]];
   if (kind === 'double a line') lines.splice(two, 0, first);
   else if (kind === 'drop a line') lines.splice(one, 1);

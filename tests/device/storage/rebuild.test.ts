@@ -103,7 +103,8 @@ test('if the log grew during the rebuild, it is read again', async () => {
 test('two tabs that rebuild at the same time end with the same rows', async () => {
   const log = gradedLog(50);
   await createShipped(schema, 'progress', log);
-  const [one, other] = [openStore(), openStore()];
+  const one = openStore();
+  const other = openStore();
   const [rows, otherRows] = await Promise.all([valueOf(one.rows('card')), valueOf(other.rows('card'))]);
   expect(rows).toHaveLength(50);
   expect(otherRows).toEqual(rows);

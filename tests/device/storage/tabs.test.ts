@@ -17,7 +17,8 @@ const deleteDatabase = (name: string) =>
 
 test('when one tab appends something, the other tab is told and can read it', async () => {
   const channel = tabChannels();
-  const [one, other] = [openStore({ channel: channel() }), openStore({ channel: channel() })];
+  const one = openStore({ channel: channel() });
+  const other = openStore({ channel: channel() });
   const heard: string[][] = [];
   other.subscribe((kinds) => heard.push([...kinds]));
   await valueOf(one.append([keep('lease')], { at, offset: 0 }));
@@ -65,7 +66,8 @@ test('if the storage is emptied while screens are open, they are told to read ev
 
 test('messages on the channel that do not come from a store are ignored', async () => {
   const newChannel = tabChannels();
-  const [ours, theirs] = [newChannel(), newChannel()];
+  const ours = newChannel();
+  const theirs = newChannel();
   const heard: unknown[] = [];
   openStore({ channel: ours }).subscribe((kinds) => heard.push(kinds));
   theirs.postMessage('hello');

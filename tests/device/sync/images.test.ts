@@ -15,7 +15,8 @@ const [one, two] = await Promise.all([testImage(1), testImage(2)]);
 /** The laptop has sent a card with a picture, and the phone has received the card. */
 async function twoDevices() {
   const remote = memoryRemote();
-  const [laptop, phone] = [await syncingDevice(remote), await syncingDevice(remote)];
+  const laptop = await syncingDevice(remote);
+  const phone = await syncingDevice(remote);
   await laptop.writeCard('first', [one]);
   await valueOf(laptop.sync());
   const first = await valueOf(phone.sync());
@@ -132,7 +133,8 @@ test.each<[string, RemoteError]>([
   ['an error page that the browser hides', { kind: 'no-cors' }],
 ])('a bundle that is refused with %s is split, and only a picture that is too large stays', async (_how, refusal) => {
   const { limit, laptop, arrivedIds } = await behindLimit(refusal);
-  const [large, usual] = [await testImage(9, 1100, 1100), await picturesOf(6, 500)];
+  const large = await testImage(9, 1100, 1100);
+  const usual = await picturesOf(6, 500);
   await laptop.writeCard('first', [large, ...usual]);
   const tooLarge = [{ id: large.id, bytes: large.bytes.length }];
   expect(await errorOf(laptop.sync())).toEqual({ kind: 'upload-too-large' });

@@ -10,7 +10,8 @@ const CARDS = 20_000;
 
 test('an import of 20,000 cards reaches the other device, and the next answer does not send it again', async () => {
   const remote = memoryRemote();
-  const [laptop, phone] = [await syncingDevice(remote), await syncingDevice(remote)];
+  const laptop = await syncingDevice(remote);
+  const phone = await syncingDevice(remote);
   const edits = Array.from({ length: CARDS }, (_, index) =>
     editOf(`own-${index}`, undefined, {
       prompt: `Frage ${index}: 合意とは何か`,

@@ -13,7 +13,8 @@ import { earlierGrades, keyOf, MORNING_MS, syncingDevice } from '#tests/support/
 /** Two devices that are in step, after each has recorded one event. */
 async function pair() {
   const remote = memoryRemote();
-  const [phone, laptop] = [await syncingDevice(remote), await syncingDevice(remote)];
+  const phone = await syncingDevice(remote);
+  const laptop = await syncingDevice(remote);
   await phone.keep('a-secret-concept');
   await laptop.keep('quorum');
   for (const device of [phone, laptop, phone]) await valueOf(device.sync());

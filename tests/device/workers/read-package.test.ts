@@ -436,7 +436,8 @@ function damaged(bytes: Uint8Array, [kind, one, other]: readonly [string, number
   return copy;
 }
 
-const [latest, oldest] = [unzipSync(whole), unzipSync(ankiPackage(notes, 1, { 'a.png': pngOf(1) }))];
+const latest = unzipSync(whole);
+const oldest = unzipSync(ankiPackage(notes, 1, { 'a.png': pngOf(1) }));
 /** The archive around the damaged entry is sound, so that its checksums do not end the reading. */
 const inEntry =
   (entries: typeof latest, name: string, length = Infinity) =>

@@ -101,7 +101,8 @@ test('a dark contrast theme shows progress, arrows and the foot, even with the l
   await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark', reducedMotion: 'reduce' });
   await open(page, '');
   await page.evaluate(() => (document.documentElement.dataset['theme'] = 'light'));
-  const [ink, paper] = ['rgb(255, 255, 255)', 'rgb(0, 0, 0)'];
+  const ink = 'rgb(255, 255, 255)';
+  const paper = 'rgb(0, 0, 0)';
   await firstAnswer(page, true).click();
   await page.getByRole('slider').press('End');
   const strokes = await page

@@ -37,7 +37,8 @@ async function contrastIn(element: Locator): Promise<number> {
     context.drawImage(image, 0, 0);
     const { data } = context.getImageData(4, 4, image.width - 8, image.height - 8);
     const linear = (at: number) => ((data[at]! / 255 + 0.055) / 1.055) ** 2.4;
-    let [least, most] = [1, 0];
+    let least = 1;
+    let most = 0;
     for (let at = 0; at < data.length; at += 4) {
       const luminance = 0.2126 * linear(at) + 0.7152 * linear(at + 1) + 0.0722 * linear(at + 2);
       [least, most] = [Math.min(least, luminance), Math.max(most, luminance)];
@@ -198,7 +199,8 @@ test('code that is not marked is set as code, breaks between its names, and keep
   });
   expect(brokenWords).toEqual([]);
   await expect(answer).toHaveCSS('font-family', /mono/);
-  const [words, edit] = [await answer.boundingBox(), await button(page, 'Edit').boundingBox()];
+  const words = await answer.boundingBox();
+  const edit = await button(page, 'Edit').boundingBox();
   expect(edit!.y - words!.y - words!.height).toBeGreaterThan(12);
 });
 

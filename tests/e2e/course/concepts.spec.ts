@@ -18,7 +18,8 @@ const mainButton = (page: Page) =>
 const question = (page: Page) => page.getByRole('link', { name: /^A question to ask/ });
 
 async function expectQuestionInView(page: Page) {
-  const [foot, box] = [await mainButton(page).boundingBox(), await question(page).boundingBox()];
+  const foot = await mainButton(page).boundingBox();
+  const box = await question(page).boundingBox();
   expect(box!.y + box!.height, page.url()).toBeLessThanOrEqual(foot!.y);
 }
 

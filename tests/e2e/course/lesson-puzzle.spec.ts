@@ -44,7 +44,8 @@ test('an ending shows its core puzzle without scrolling, and no button covers it
     await page.setViewportSize({ width, height });
     await expect(puzzle).toBeInViewport({ ratio: 1 });
     const findGap = async (): Promise<number> => {
-      const [tile, main] = [await puzzle.boundingBox(), await savedEnding(page).boundingBox()];
+      const tile = await puzzle.boundingBox();
+      const main = await savedEnding(page).boundingBox();
       return tile && main ? main.y - tile.y - tile.height : -1;
     };
     await expect.poll(findGap).toBeGreaterThan(0);

@@ -48,7 +48,8 @@ test.describe('a run that changes its servers', () => {
     await expect(warning).toBeVisible();
     await expect(warning).toContainText(danger);
     await expect(firstLine).toBeVisible();
-    const [above, below] = [await warning.boundingBox(), await firstLine.boundingBox()];
+    const above = await warning.boundingBox();
+    const below = await firstLine.boundingBox();
     expect((above?.y ?? Infinity) + (above?.height ?? 0)).toBeLessThanOrEqual(below?.y ?? 0);
   }
 

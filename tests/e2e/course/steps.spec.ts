@@ -234,7 +234,8 @@ test('a dial can be tapped and dragged, but a swipe that scrolls never turns it'
   const chosen = page.getByRole('radio', { checked: true });
   await position(page, '5 s').tap();
   await expect(chosen).toHaveAccessibleName(/^5\ss/);
-  const [five, eleven] = [await centreOf(position(page, '5 s')), await centreOf(position(page, '11 s'))];
+  const five = await centreOf(position(page, '5 s'));
+  const eleven = await centreOf(position(page, '11 s'));
   await swipe(page, five, eleven.x - five.x, 6);
   await expect(chosen).toHaveAccessibleName(/^11\ss/);
   const scrolled = await page.evaluate(() => scrollY);
@@ -255,8 +256,10 @@ for (const [width, height, text] of [
     await page.setViewportSize({ width, height });
     await openStep(page, hasTimeouts);
     await page.evaluate((size) => (document.documentElement.dataset['text'] = size), text);
-    const [dial, check] = [page.getByRole('radiogroup'), button(page, 'Submit')];
-    const [dialBox, checkBox] = [(await dial.boundingBox())!, (await check.boundingBox())!];
+    const dial = page.getByRole('radiogroup');
+    const check = button(page, 'Submit');
+    const dialBox = (await dial.boundingBox())!;
+    const checkBox = (await check.boundingBox())!;
     expect(checkBox.y).toBeGreaterThanOrEqual(dialBox.y + dialBox.height);
     await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
     for (const part of [picture(page), dial, check]) await expect(part).toBeInViewport({ ratio: 0.99 });

@@ -156,7 +156,8 @@ for (const {
       });
 
       await test.step('the same file on the laptop mends the same cards', async () => {
-        const [before, schedules] = [await textsByKey(old), await storedRows(old, 'card')];
+        const before = await textsByKey(old);
+        const schedules = await storedRows(old, 'card');
         await importFile(page, name, text + newRows, isStoredCorrectly ? undefined : /^Yes/);
         const after = await textsByKey(page);
         expect([...after.keys()]).toEqual(expect.arrayContaining([...before.keys()]));

@@ -28,7 +28,8 @@ async function judge(page: Page, notes: readonly string[], css: string) {
       return { text: { ...emptyCardText, markup, prompt: texts[0]!.text } };
     }),
   );
-  const [ofNotes, ofCards] = [await linesOf(notes.map((html) => ({ html, css }))), await linesOf(cards)];
+  const ofNotes = await linesOf(notes.map((html) => ({ html, css })));
+  const ofCards = await linesOf(cards);
   const differing = notes
     .map((html, at) => ({ html, stored: cards[at]!.text.prompt, note: ofNotes[at], card: ofCards[at] }))
     .filter(({ stored, note = '', card = '' }) =>

@@ -173,7 +173,8 @@ test('in a short window, the dialog scrolls by itself and the page stays still',
   await labNode(page, 'A').press('Enter');
   await expectFocusOn(page, 'On disk');
   const scrolled = () => page.evaluate(() => scrollY);
-  const [box, before] = [await dialogOf(page).boundingBox(), await scrolled()];
+  const box = await dialogOf(page).boundingBox();
+  const before = await scrolled();
   expect(box).toEqual({ x: 19, y: 12, width: 322, height: 256 });
   await page.mouse.move(4, 140);
   await page.mouse.wheel(0, 60);

@@ -14,7 +14,8 @@ async function play(page: Page): Promise<() => Promise<void>> {
   await tapNode(page, 'B', 'Crash');
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect(moment(page)).not.toHaveText(/move [01]$/);
-  const [time, node] = [await moment(page).textContent(), await labNode(page, 'B').ariaSnapshot()];
+  const time = await moment(page).textContent();
+  const node = await labNode(page, 'B').ariaSnapshot();
   expect(node).toMatch(/down|crashed/);
   return async () => {
     await expect(moment(page)).toHaveText(time ?? '');

@@ -149,7 +149,8 @@ test('a check takes only the keyboard, with its confidence buttons right below t
   for (let number = 1; number <= 10; number++) {
     await expect(page.getByRole('img', { name: `Question ${number} of 10, ${number - 1} answered` })).toBeVisible();
     await expect(page.locator('main h1')).toBeFocused();
-    const [question, buttons] = [await page.locator('[data-answered]').boundingBox(), await sure.boundingBox()];
+    const question = await page.locator('[data-answered]').boundingBox();
+    const buttons = await sure.boundingBox();
     expect(buttons!.y - question!.y - question!.height).toBeLessThan(40);
     await expect(sure.locator('kbd').first()).toBeHidden();
     await page.keyboard.press('Enter');
@@ -207,17 +208,20 @@ test('a puzzle’s goal is already in its place before the app has loaded', asyn
   await bare.goto(`${site.url}puzzles/charged-twice/`);
   await open(page, 'puzzles/charged-twice/');
   await expect(page.locator('[data-table]')).toBeVisible();
-  const [before, after] = [await goalOf(bare), await goalOf(page)];
+  const before = await goalOf(bare);
+  const after = await goalOf(page);
   expect([before?.x, before?.y, before?.width]).toEqual([after?.x, after?.y, after?.width]);
 });
 
 test('the offer to install doesn’t cover a button in a low window', async ({ page, site }) => {
   await storeStudiedWeeks(page, site.url);
   await open(page, '');
-  const [line, review] = [page.locator('[data-install-line]'), page.locator('main a[data-primary]')];
+  const line = page.locator('[data-install-line]');
+  const review = page.locator('main a[data-primary]');
   await expect(line).toBeAttached();
   const overlaps = async () => {
-    const [bar, box] = [(await line.boundingBox())!, (await review.boundingBox())!];
+    const bar = (await line.boundingBox())!;
+    const box = (await review.boundingBox())!;
     return bar.y < box.y + box.height && box.y < bar.y + bar.height;
   };
   for (const size of [

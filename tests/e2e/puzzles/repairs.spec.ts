@@ -87,7 +87,8 @@ test('the line above the past names what a crash has erased only once that has s
   await page.getByRole('switch', { name: /^The store rejects a token/ }).check();
   await button(page, 'Test my fix').tap();
   const past = page.getByRole('group', { name: 'The moves so far' });
-  const [erasure, line] = [past.locator('text', { hasText: 'forgets' }), page.getByText(/^↑/)];
+  const erasure = past.locator('text', { hasText: 'forgets' });
+  const line = page.getByText(/^↑/);
   await past.scrollIntoViewIfNeeded();
   await expect(erasure).toBeInViewport();
   await expect(line).toHaveText('↑ scroll for earlier moves');

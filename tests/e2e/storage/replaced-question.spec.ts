@@ -13,7 +13,9 @@ import { storedRows } from '../support/stored.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-const [module, attempt, replaced] = ['5.1', '5.1-my48c1bh-vgmq77', 'largest-blast-radius'];
+const module = '5.1';
+const attempt = '5.1-my48c1bh-vgmq77';
+const replaced = 'largest-blast-radius';
 const itsObjective = 'name-the-difficulties';
 
 /** The events of an attempt that has drawn the replaced question last. The first `answered` answers were right. */

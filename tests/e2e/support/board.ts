@@ -90,7 +90,8 @@ export const flawsOfBoard = (page: Page): Promise<readonly string[]> =>
 export const reachOf = (target: Locator): Promise<{ x: number; y: number; isInView: boolean }> =>
   target.evaluate((element) => {
     const { left, top, right, bottom } = element.getBoundingClientRect();
-    const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+    const x = (left + right) / 2;
+    const y = (top + bottom) / 2;
     const isHit = (down: number): boolean => element.contains(document.elementFromPoint(x, down));
     return { x, y, isInView: isHit(top + 2) && isHit(y) && isHit(bottom - 2) };
   });

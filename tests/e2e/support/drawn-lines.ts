@@ -71,7 +71,8 @@ function* visibleBoxes({ strings, documents }: Snapshot): Generator<readonly [sh
     owners.push(styleAt(layoutOf.get(node))[2] === '0' ? -1 : owner);
   }
   for (const [box, at] of textBoxes.layoutIndex.entries()) {
-    const [node, start] = [layout.nodeIndex[at]!, textBoxes.start[box]!];
+    const node = layout.nodeIndex[at]!;
+    const start = textBoxes.start[box]!;
     const text = strings[layout.text[at]!]?.slice(start, start + textBoxes.length[box]!) ?? '';
     const [visibility, colour] = styleAt(at);
     if (visibility !== 'visible' || colour === 'rgba(0, 0, 0, 0)' || /^[\s\u200b\u2060]*$/.test(text)) continue;

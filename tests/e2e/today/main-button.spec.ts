@@ -30,7 +30,8 @@ const linksIn = (links: Locator): Promise<string[]> =>
 
 /** There must be exactly one main button, and it must lead to another page. */
 async function goOn(page: Page): Promise<void> {
-  const [before, title] = [pathOf(page), await page.title()];
+  const before = pathOf(page);
+  const title = await page.title();
   await expect(mainButton(page)).toBeInViewport();
   await mainButton(page).click();
   await expect(page, `the main button of ${before} leads away`).not.toHaveTitle(title);

@@ -22,7 +22,8 @@ import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 import { idleWorkDone, test } from '../support/update-test.ts';
 
 test.describe('under a sub-path', () => {
-  const [now, next] = [thisVersionBelow, nextVersionBelow];
+  const now = thisVersionBelow;
+  const next = nextVersionBelow;
   let site: ReplaceableSite;
   test.beforeEach(async () => {
     site = await serveReplaceable(now);

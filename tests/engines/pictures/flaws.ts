@@ -30,7 +30,8 @@ export function misplacedTargets(parts: readonly NamedPart[]): readonly string[]
   return parts.flatMap((part) => {
     const button = [...scene.querySelectorAll('button')].find((each) => each.getAttribute('aria-label') === part.name);
     if (!button) return `“${part.name}” has no target`;
-    const [wanted, found] = [edgesOfPart(part), edgesOf(button)];
+    const wanted = edgesOfPart(part);
+    const found = edgesOf(button);
     if (wanted.some((edge, side) => Math.abs(edge - found[side]!) > SLACK_PX)) {
       return `“${part.name}” is at ${found.map(Math.round).join()}, but its part at ${wanted.map(Math.round).join()}`;
     }

@@ -15,7 +15,8 @@ const played = records.flatMap(({ id, design }) => (design ? [{ id, design }] : 
 test.each(played)('the model still predicts what real servers showed in $id', ({ id, design }) => {
   const model = modelOf(design.model);
   const { question, moves } = design;
-  const [settings, change] = [completeSettings(model, design.settings), completeSettings(model, design.change)];
+  const settings = completeSettings(model, design.settings);
+  const change = completeSettings(model, design.change);
   expect(settings, 'The form no longer offers the set-up that was played.').toMatchObject(design.settings);
   expect(change, 'The form no longer offers the change that was played.').toMatchObject(design.change);
 

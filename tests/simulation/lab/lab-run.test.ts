@@ -11,7 +11,8 @@ const always = () => true;
 
 test('the same settings give the same run, however many frames it takes', async () => {
   const setUp = await setUpOf({ protocol: 'raft', size: 5, seed: 4, rounds: 3 });
-  const [whole, sliced] = [createLabRun(setUp), createLabRun(setUp)];
+  const whole = createLabRun(setUp);
+  const sliced = createLabRun(setUp);
   whole.advance(3000, always);
   let looks = 0;
   for (let until = 10; until <= 3000; until += 10) while (!sliced.advance(until, () => ++looks % 3 !== 0));
@@ -97,7 +98,8 @@ test('if the protocol does not support a setting, the lab explains that in a sen
 
 test('what the reader does changes nothing that has happened before, and is kept at its place', async () => {
   const setUp = await setUpOf({ protocol: 'raft', seed: 2 });
-  const [alone, touched] = [createLabRun(setUp), createLabRun(setUp)];
+  const alone = createLabRun(setUp);
+  const touched = createLabRun(setUp);
   for (let made = 0; made < 60; made++) expect(touched.step()).toBe(alone.step());
   touched.make({ kind: 'crash', node: 1 });
   expect(touched.kept().slice(0, 60)).toEqual(alone.kept());

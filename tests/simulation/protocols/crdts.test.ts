@@ -128,7 +128,9 @@ function checkJoin<State, Update>(crdt: StateBasedCrdt<State, Update>, updates: 
   const { merge, update } = crdt;
   fc.assert(
     fc.property(reachable(crdt, updates), updates, ([one, other, third], by) => {
-      const [a, b, c] = [one as State, other as State, third as State];
+      const a = one as State;
+      const b = other as State;
+      const c = third as State;
       expect(merge(a, b)).toEqual(merge(b, a));
       expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)));
       expect(merge(a, a)).toEqual(a);

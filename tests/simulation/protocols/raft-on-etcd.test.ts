@@ -50,7 +50,8 @@ function replay({ messages = [], logsBefore = [] }: RecordedRun) {
   const etcds: Answer[] = [];
   for (const recorded of messages) {
     const message = toOurs(recorded);
-    const [from, to] = [names.indexOf(recorded.from), names.indexOf(recorded.to)];
+    const from = names.indexOf(recorded.from);
+    const to = names.indexOf(recorded.to);
     if (message?.kind === 'Vote' || message?.kind === 'AppendEntriesReply') etcds.push({ from, to, message });
     if (message?.kind !== 'RequestVote' && message?.kind !== 'AppendEntries') continue;
     const { durable, volatile } = servers[to]!;

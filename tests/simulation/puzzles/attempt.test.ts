@@ -74,7 +74,8 @@ test('the player may say at once that a round is impossible', async () => {
 const later: ProvenRound = { ...twice, start: ['Customer pays 20', 'Customer’s request times out'] };
 
 test('a later start is a prefix of moves that can be taken back, and the solution counts them', async () => {
-  const [play, roundInPlay] = [await sit(later), await inPlay(later)];
+  const play = await sit(later);
+  const roundInPlay = await inPlay(later);
   expect(play().play.replay.indexes).toEqual([0, 1]);
   expect(isAtStart(roundInPlay, play())).toBe(true);
   expect(isAtStart(roundInPlay, play(goBack(0)))).toBe(false);

@@ -8,7 +8,8 @@ import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { gameOf, puzzles, rounds } from './written-truths.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 
-const [GAMES, MOVES_A_GAME] = [20, 16];
+const GAMES = 20;
+const MOVES_A_GAME = 16;
 
 const onStage = rounds.filter(([, , round]) => !hasTimeline(gameOf(round)));
 

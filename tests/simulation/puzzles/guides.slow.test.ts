@@ -16,7 +16,8 @@ import { gameOf, isSearchedQuickly, puzzles } from './written-truths.ts';
 
 const allPlays = puzzles.flatMap((puzzle) =>
   puzzle.rounds.map((written) => {
-    const [round, game] = [withSharedGuide(written, puzzle) as ProvenRound, gameOf(written)];
+    const round = withSharedGuide(written, puzzle) as ProvenRound;
+    const game = gameOf(written);
     return [`${puzzle.id} / ${round.id}`, { round, game, start: startOf(game, round) }] as const;
   }),
 );

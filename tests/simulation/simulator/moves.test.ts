@@ -11,7 +11,9 @@ import { probeConfig, twoOfEach, type Order, type Probe } from './probe-protocol
 type ProbeMove = Move<Probe>;
 type ProbeWorld = World<Probe>;
 
-const [A, B, C] = [0, 1, 2];
+const A = 0;
+const B = 1;
+const C = 2;
 const nodes = [A, B, C];
 const links = [
   [A, B],
@@ -114,7 +116,8 @@ describe('the effect of', () => {
     to,
     message,
   });
-  const [toB, toC] = [packetOf(A, B, 'x'), packetOf(A, C, 'y')];
+  const toB = packetOf(A, B, 'x');
+  const toC = packetOf(A, C, 'y');
   /** A waits for its answer, two messages are in flight, and the clocks of A and B have ticked. */
   const busy: ProbeWorld = {
     ...after(initialWorld(config), { kind: 'request', node: A }, { kind: 'tick', node: A }, { kind: 'tick', node: B }),

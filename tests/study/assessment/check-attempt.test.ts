@@ -62,7 +62,8 @@ test('a finished attempt is not open', () => {
 });
 
 test('an unfinished attempt is left once a later one has started, and does not come back when that one ends', () => {
-  const [left, later] = [attempt({ attempt: 'left' }), attempt({ startedAt: 2000 })];
+  const left = attempt({ attempt: 'left' });
+  const later = attempt({ startedAt: 2000 });
   expect(openAttempt([later, left])).toBe(later);
   expect(openAttempt([{ ...later, result: { right: 4, of: 10, passed: false, at: 3000 } }, left])).toBeUndefined();
 });

@@ -54,7 +54,8 @@ test('any words are hidden whole if their signs are escaped, also within another
   );
   await fc.assert(
     fc.asyncProperty(words, escape, async (signs, escaped) => {
-      const [html, text] = [signs.map(escaped).join(''), signs.join('')];
+      const html = signs.map(escaped).join('');
+      const text = signs.join('');
       expect(await asked(`{{c1::x {{c2::${html}}}}}`)).toEqual(['[ ]', `[x ${text}]`, 'x [ ]', `x [${text}]`]);
     }),
     { seed: 1, numRuns: 500 },

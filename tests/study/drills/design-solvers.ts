@@ -43,7 +43,8 @@ export const postgresHarms: Harms = ({ names = '', commit, failover }) => {
 export const cassandraHarms: Harms = (setUp) => {
   const replicas = Number(setUp['replicas']);
   const sizeOf = (level?: string) => (level === 'ONE' ? 1 : level === 'ALL' ? replicas : Math.floor(replicas / 2) + 1);
-  const [write, read] = [sizeOf(setUp['write']), sizeOf(setUp['read'])];
+  const write = sizeOf(setUp['write']);
+  const read = sizeOf(setUp['read']);
   return {
     'stale-read': read + write <= replicas,
     'one-stops-writes': write > replicas - 1,

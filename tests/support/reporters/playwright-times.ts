@@ -9,7 +9,8 @@ export default class PlaywrightTimes implements Reporter {
   }
 
   onTestEnd(test: TestCase, { duration }: TestResult): void {
-    const [failed, skipped] = [Number(!test.ok()), Number(test.outcome() === 'skipped')];
+    const failed = Number(!test.ok());
+    const skipped = Number(test.outcome() === 'skipped');
     noteResult({ file: test.location.file, ms: duration, passed: 1 - failed - skipped, failed, skipped });
   }
 }

@@ -120,7 +120,8 @@ export async function startFakeGitHub(): Promise<FakeGitHub> {
     hasCors: true,
     interfere: () => undefined,
     newStorage: async () => {
-      const [repository, files] = [`learner/progress-${fake.repositories.size + 1}`, new Map<string, Buffer>()];
+      const repository = `learner/progress-${fake.repositories.size + 1}`;
+      const files = new Map<string, Buffer>();
       fake.repositories.set(repository, files);
       return {
         access: { kind: 'github', api, repository, token: 'token-that-writes' },

@@ -29,7 +29,8 @@ export function fakeSync(
   remoteAt: (access: RemoteAccess) => Remote,
 ): FakeSync {
   const { progress } = services;
-  const [kept, timers] = [new Map<string, string>(), new Map<() => void, number>()];
+  const kept = new Map<string, string>();
+  const timers = new Map<() => void, number>();
   const knownFiles = openKnownFiles(newToken());
   const knownBundles = openKnownFiles(newToken());
   let turn: Promise<unknown> = Promise.resolve();

@@ -7,7 +7,8 @@ import { giteaCorsFor } from '#view/screens/sync/cors-rule.ts';
 import { installServer } from './install-servers.ts';
 import { freePorts, LOOPBACK, runServer, type StorageServer, succeeded } from './storage-server.ts';
 
-const [USER, PASSWORD] = ['learner', 'only-for-this-test'];
+const USER = 'learner';
+const PASSWORD = 'only-for-this-test';
 
 /** The section `[cors]` is the one that the screen tells the learner to add. */
 const settings = (folder: string, port: number, origin: string): string => `
@@ -41,7 +42,8 @@ export async function startGitea(origin = 'https://quorum.example'): Promise<Sto
   const [port = 0] = await freePorts(1);
   writeFileSync(join(folder, 'app.ini'), settings(folder, port, origin));
   const env = { PATH: `${bin}${delimiter}${process.env['PATH']}`, HOME: folder, USER: userInfo().username };
-  const [gitea, config] = [join(bin, 'gitea'), ['--config', join(folder, 'app.ini')]];
+  const gitea = join(bin, 'gitea');
+  const config = ['--config', join(folder, 'app.ini')];
   const user = ['--username', USER, '--password', PASSWORD, '--email', 'learner@example.org'];
   execFileSync(gitea, ['migrate', ...config], { env });
   execFileSync(gitea, ['admin', 'user', 'create', ...user, '--must-change-password=false', ...config], { env });
@@ -57,7 +59,8 @@ export async function startGitea(origin = 'https://quorum.example'): Promise<Sto
     succeeded(fetch(api + path, { method, headers, body: JSON.stringify(body) }));
   const tokenFor = async (scope: string): Promise<string> =>
     JSON.parse(await asOwner('POST', `/users/${USER}/tokens`, { name: scope, scopes: [scope] })).sha1;
-  const [token, readingToken] = [await tokenFor('write:repository'), await tokenFor('read:repository')];
+  const token = await tokenFor('write:repository');
+  const readingToken = await tokenFor('read:repository');
   let count = 0;
 
   return {

@@ -99,7 +99,8 @@ export function testRemoteContract(start: () => Promise<StorageServer>): void {
 
   test('two devices end with the same pictures, also when these fill several bundles', async () => {
     const { access } = await server.newStorage();
-    const [phone, laptop] = [await deviceAt(access), await deviceAt(access)];
+    const phone = await deviceAt(access);
+    const laptop = await deviceAt(access);
     const large = await Promise.all([1, 2, 3].map((seed) => testImage(seed, 1700, 1700)));
     const small = await testImage(4);
     await laptop.writeCard('large', large);

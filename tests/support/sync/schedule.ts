@@ -107,7 +107,8 @@ async function study(world: World, { store, events }: SyncingDevice, step: numbe
       gradeOf(await events(), pick(random, ['a', 'b', 'c', 'd']), pick(random, ['again', 'good'] as const), at),
     ];
   } else {
-    const [key, text] = [pick(random, NOTES), `Typed in step ${step}${random() < 0.15 ? '.'.repeat(70_000) : ''}`];
+    const key = pick(random, NOTES);
+    const text = `Typed in step ${step}${random() < 0.15 ? '.'.repeat(70_000) : ''}`;
     const shown = await valueOf(store.row('note', key));
     typed.get(key)?.delete(textOf(shown, 'text'));
     typed.get(key)?.add(text);
@@ -136,7 +137,8 @@ export async function runSchedule(seed: number, counts: Record<string, number>):
   const devices = [await syncingDevice(remote), await syncingDevice(remote), await syncingDevice(remote)];
   const running = new Map<SyncingDevice, () => Promise<boolean>>();
   for (let step = 0; step < STEPS; step++) {
-    const [device, chance] = [pick(random, devices), random()];
+    const device = pick(random, devices);
+    const chance = random();
     if (chance < 0.15) await study(world, device, step);
     else if (chance < 0.22) await disturbStorage(world);
     else if (running.has(device) && happens(world, 'kill', 0.05)) running.delete(device);

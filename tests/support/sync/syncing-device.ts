@@ -70,7 +70,8 @@ export async function syncingDevice(
 export function earlierGrades(count: number, device = 'old'): readonly LogEvent[] {
   const good = gradeOf([], 'any', 'good', MORNING_MS);
   return Array.from({ length: count }, (_, index) => {
-    const [seq, at] = [index + 1, MORNING_MS - (count - index) * 60_000];
+    const seq = index + 1;
+    const at = MORNING_MS - (count - index) * 60_000;
     return { ...good, card: `card-${seq % 300}`, id: `${device}-${seq}-n`, device, seq, at, offset: 0, tick: at };
   });
 }

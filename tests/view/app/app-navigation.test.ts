@@ -9,7 +9,8 @@ test('a new version is offered once it is ready and no screen is holding updates
     async () => true,
   );
   expect(updates.isOffered.value).toBe(false);
-  const [first, second] = [holdUpdates(), holdUpdates()];
+  const first = holdUpdates();
+  const second = holdUpdates();
   updateReady.value = true;
   expect(updates.isOffered.value).toBe(false);
   first();

@@ -148,7 +148,8 @@ test('a link that is marked as returning restores the focus, and an ordinary lin
 });
 
 test('each entry of the history has its own state, and a screen that is being left cannot write to the next', async () => {
-  const [stored, held] = [{ name: 'stored' }, { name: 'held', isInMemory: true }];
+  const stored = { name: 'stored' };
+  const held = { name: 'held', isInMemory: true };
   const values = () => [navigation.entryState(stored), navigation.entryState(held)];
   const { content, come } = slowQuestions();
   await start('/practise/', { content });
@@ -184,7 +185,8 @@ test.each(['is still loading', 'is shown'])(
       come();
       await heading('Questions to ask');
     }
-    const [before, key] = [[location.href, history.state], { name: 'late' }];
+    const before = [location.href, history.state];
+    const key = { name: 'late' };
     left.rewriteAddress({ query: '?late' });
     left.setEntryState(key, 1);
     left.handOver(key, 2);

@@ -27,7 +27,8 @@ test('Enter presses the primary button of a study screen', () => {
 });
 
 test('elsewhere, Enter follows the primary link but never presses a button', () => {
-  const [save, follow] = [vi.fn<() => void>(), vi.fn<() => void>()];
+  const save = vi.fn<() => void>();
+  const follow = vi.fn<() => void>();
   pressEnterOn(
     <>
       {primaryButton(save)}

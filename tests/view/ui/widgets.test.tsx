@@ -86,7 +86,8 @@ test('a click beside a dialog closes it, but a drag across its edge doesn’t', 
       <p>Text</p>
     </Dialog>,
   );
-  const [backdrop, text] = [screen.getByRole('dialog'), screen.getByText('Text')];
+  const backdrop = screen.getByRole('dialog');
+  const text = screen.getByText('Text');
   const drag = (from: Element, to: Element) => {
     fireEvent.mouseDown(from);
     fireEvent.mouseUp(to);

@@ -46,7 +46,8 @@ function utf16Of(bytes: Uint8Array): string | null {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
   const zeros = (side: number) => bytes.filter((byte, index) => byte === 0 && index % 2 === side).length;
-  const [even, odd] = [zeros(0), zeros(1)];
+  const even = zeros(0);
+  const odd = zeros(1);
   if (Math.max(even, odd) < bytes.length / MOST_BYTES_PER_ZERO) return null;
   if (odd > CLEAR_LEAD * even) return 'utf-16le';
   return even > CLEAR_LEAD * odd ? 'utf-16be' : null;
@@ -57,7 +58,8 @@ function isUtf8(text: string): boolean {
   const at = text.indexOf('\uFFFD');
   if (at < 0) return true;
   const near = text.slice(Math.max(0, at - 100_000), at + 100_000);
-  const [foreign, damaged] = [near.replaceAll(/[ -~\s]+/g, '').length, near.split('\uFFFD').length - 1];
+  const foreign = near.replaceAll(/[ -~\s]+/g, '').length;
+  const damaged = near.split('\uFFFD').length - 1;
   return foreign > 4 * damaged;
 }
 

@@ -35,7 +35,9 @@ function readFields(
   fields: AccessFields,
   earlier?: RemoteAccess,
 ): Result<RemoteAccess, AddressError> {
-  const [address, secret, accessKeyId] = [fields.address.trim(), fields.secret.trim(), fields.accessKeyId.trim()];
+  const address = fields.address.trim();
+  const secret = fields.secret.trim();
+  const accessKeyId = fields.accessKeyId.trim();
   // An address can have two readings, so one that was left as it is keeps its meaning.
   const unchanged = earlier !== undefined && address === webAddressOf(earlier) ? earlier : undefined;
   if (kind !== 's3') {

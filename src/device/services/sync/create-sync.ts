@@ -62,7 +62,8 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
   /** Tells the running sync that another one is wanted. */
   let onWanted = (): void => {};
   let failures = 0;
-  let [cancelRetry, cancelPause] = [(): void => {}, (): void => {}];
+  let cancelRetry = (): void => {};
+  let cancelPause = (): void => {};
 
   const reread = (): void => {
     const { isRunning, progress: done, pairing } = state.value;

@@ -21,7 +21,8 @@ const FORMATTING = new RegExp(
 );
 
 function withoutFormatting(markdown: string): string {
-  let [plain, done] = ['', 0];
+  let plain = '';
+  let done = 0;
   for (const { 0: all, index, groups = {} } of markdown.matchAll(FORMATTING)) {
     const { kept, escaped, indent, emphasised, tagged = '' } = groups;
     const sign = indent === undefined ? escaped : String.fromCodePoint(Number(indent));

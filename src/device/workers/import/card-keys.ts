@@ -35,7 +35,8 @@ type Stored = ReadonlyMap<string, WritingRow>;
 
 export function rowsOfFile(incoming: readonly IncomingCard[], stored: Stored): FileRows {
   const [rows, repeated, known]: [FileRow[], number[], number[]] = [[], [], []];
-  const [seen, inParts] = [new Set<string>(), new Set<string>()];
+  const seen = new Set<string>();
+  const inParts = new Set<string>();
   for (const [index, part] of incoming.entries()) {
     const card = unsplitIfKnown(part, stored);
     const whole = keyOfWhole(part.identity);

@@ -30,7 +30,8 @@ export interface MergedText {
 export function mergeText(versions: Versions): MergedText {
   const { file, mine } = versions;
   if ((file[MARKUP_FIELD] ?? '') === (mine[MARKUP_FIELD] ?? '')) return mergeFields(versions, file, mine);
-  const [fileSides, mySides] = [inMarkdown(file), inMarkdown(mine)];
+  const fileSides = inMarkdown(file);
+  const mySides = inMarkdown(mine);
   const { texts, conflicts } = mergeFields(versions, fileSides, mySides);
   const hasSidesOf = (other: Texts): boolean => SIDES.every((side) => texts[side] === other[side]);
   const sidesOf = (whole: Texts): Texts =>
@@ -80,7 +81,8 @@ function mergeFields({ last, typed, ...stored }: Versions, file: Texts, mine: Te
 
 /** Takes over the tags that the file has added or removed, and keeps what the learner has done to the others. */
 function mergedTags(last: string, file = '', mine = ''): string {
-  const [before, now] = [new Set(tagsIn(last)), new Set(tagsIn(file))];
+  const before = new Set(tagsIn(last));
+  const now = new Set(tagsIn(file));
   const kept = tagsIn(mine).filter((tag) => now.has(tag) || !before.has(tag));
   return [...new Set([...kept, ...[...now].filter((tag) => !before.has(tag))])].join(' ');
 }

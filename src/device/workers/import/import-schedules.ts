@@ -34,7 +34,8 @@ export const planSchedules = (
 ): readonly PlannedSchedule[] =>
   schedules.flatMap(({ part, memory, isSuspended }) => {
     const card = ownCardId(key, part);
-    const [row, last] = [rows.get(card), imported.get(card)];
+    const row = rows.get(card);
+    const last = imported.get(card);
     if (row && row.reps > 0) return [];
     const isNewer = memory !== null && isLater(memory, last?.memory);
     const isToggled = isSuspended !== (last?.isSuspended ?? false);

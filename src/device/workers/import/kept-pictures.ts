@@ -22,7 +22,8 @@ export function withKeptPictures(card: IncomingCard, last: Sides): WithPictures 
   const kept = goneFrom('prompt').length + goneFrom('answer').length;
   if (kept === 0) return { card, kept };
   const restored = (side: Side): string => {
-    const [now, gone] = [text.markup === '' ? markdownOfPlain(text[side]) : text[side], goneFrom(side)];
+    const now = text.markup === '' ? markdownOfPlain(text[side]) : text[side];
+    const gone = goneFrom(side);
     if (gone.length === 0) return now;
     const rest = last[side].replaceAll(PICTURE, (picture, id: string) => (isGone(id) ? '' : picture));
     const isOtherwiseSame = rest.replaceAll(/\s/g, '') === now.replaceAll(/\s/g, '');

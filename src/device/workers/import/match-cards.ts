@@ -204,7 +204,8 @@ async function newKeysOf(
   { known, step }: Search,
 ): Promise<ReadonlyMap<number, string>> {
   const takenIdentities = new Set(groups.filter(({ own }) => own.length > 0).map(({ rows }) => rows[0]?.card.identity));
-  const [keys, given] = [new Map<number, string>(), new Set<string>()];
+  const keys = new Map<number, string>();
+  const given = new Set<string>();
   const isTaken = (key: string): boolean => known.stored.has(key) || given.has(key);
   for (const [identity, rows] of rowsByIdentity) {
     for (const [number, row] of rows.entries()) {
@@ -275,7 +276,8 @@ function changedIn(
   );
   // An identity leaves out pictures, so questions that share it may still differ.
   const byQuestion = isNumbered() ? [] : onlyOnesWith(questionOf, rows, texts, lastOf);
-  const [matches, taken] = [[] as RowAndKey[], new Set<FileRow | string>()];
+  const matches = [] as RowAndKey[];
+  const taken = new Set<FileRow | string>();
   for (const [row, key] of [...byFormerText, ...byAnswer, ...misread, ...byQuestion]) {
     if (!isOpen(row) || inFile.has(key) || taken.has(row) || taken.has(key)) continue;
     matches.push([row, key]);

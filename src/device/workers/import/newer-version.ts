@@ -97,11 +97,14 @@ async function findPairs(
   if (added.length === 0 || left.length === 0) return [];
   const olds = left.map((key) => ({ key, text: lastTextOf(key, versions.known) }));
   const nexts = added.map(({ index, card }) => ({ index, text: card.text }));
-  const [oldWords, nextWords] = [olds.map(({ text }) => wordingOf(text)), nexts.map(({ text }) => wordingOf(text))];
+  const oldWords = olds.map(({ text }) => wordingOf(text));
+  const nextWords = nexts.map(({ text }) => wordingOf(text));
   let repeated: ReadonlySet<string> | undefined;
   return (await pairCards(oldWords, nextWords, pause)).flatMap((pairing) => {
-    const [old, next] = [olds[pairing.old], nexts[pairing.next]];
-    const [oldWording, nextWording] = [oldWords[pairing.old], nextWords[pairing.next]];
+    const old = olds[pairing.old];
+    const next = nexts[pairing.next];
+    const oldWording = oldWords[pairing.old];
+    const nextWording = nextWords[pairing.next];
     if (!old || !next || !oldWording || !nextWording) return [];
     const isDoubtful =
       answerOf(old.text) === answerOf(next.text)

@@ -41,7 +41,8 @@ export async function pairCards(
       if (likeness > 0) candidates.push({ old, next, likeness });
     }
   }
-  const [bestOfOld, bestOfNext] = [clearBest(candidates, 'old'), clearBest(candidates, 'next')];
+  const bestOfOld = clearBest(candidates, 'old');
+  const bestOfNext = clearBest(candidates, 'next');
   return candidates.filter((candidate) => bestOfOld.has(candidate) && bestOfNext.has(candidate));
 }
 

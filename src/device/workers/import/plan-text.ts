@@ -140,7 +140,8 @@ function planMerge(stored: WritingRow, { identity, text }: IncomingCard, { histo
   const { key } = stored;
   const history = histories.get(key);
   const shown = isDeleted(stored) ? { ...stored, deletions: [] } : stored;
-  const [file, mine] = [cardFields(text), cardFields(cardTextOf(shown))];
+  const file = cardFields(text);
+  const mine = cardFields(cardTextOf(shown));
   const row = importedRowOf(identity === guidPrefix + key ? identity : key, file);
   const last = lastRowOf(history, row.row);
   const { texts, conflicts } = mergeText({ last, file, mine, typed: history?.typed ?? new Set() });

@@ -44,7 +44,8 @@ const LONG_ANSWER_WORDS = 12;
 
 /** From 0 for different cards to 2 for the same words. */
 export function likenessOf(old: Wording, next: Wording): number {
-  const [question, answer] = [compare(old.question, next.question), compare(old.answer, next.answer)];
+  const question = compare(old.question, next.question);
+  const answer = compare(old.answer, next.answer);
   const score = question.overlap + answer.overlap;
   if (old.question.join(' ') === next.question.join(' ')) return score;
   const isAboutAnotherThing = question.gone.length > 0 && question.added.length > 0;
@@ -102,13 +103,15 @@ const isTelling = (word: string): boolean => !smallWords.has(word.toLowerCase())
 const MOST_CHANGED_WORDS = 20;
 
 function compare(oldWords: readonly string[], nextWords: readonly string[]): Comparison {
-  const [old, next] = [new Set(oldWords), new Set(nextWords)];
+  const old = new Set(oldWords);
+  const next = new Set(nextWords);
   const onlyOld = [...old].filter((word) => !next.has(word));
   const onlyNext = [...next].filter((word) => !old.has(word));
   const seeksTypos = onlyOld.length + onlyNext.length <= MOST_CHANGED_WORDS;
   const withoutTypos = (words: readonly string[], others: readonly string[]): readonly string[] =>
     seeksTypos ? words.filter((word) => !others.some((other) => isTypo(word, other))) : words;
-  const [gone, added] = [withoutTypos(onlyOld, onlyNext), withoutTypos(onlyNext, onlyOld)];
+  const gone = withoutTypos(onlyOld, onlyNext);
+  const added = withoutTypos(onlyNext, onlyOld);
   const all = old.size + next.size;
   return {
     overlap: all === 0 ? 1 : 1 - (gone.length + added.length) / all,
@@ -126,7 +129,8 @@ function isTypo(one: string, other: string): boolean {
   // A word begins with a capital once it begins the sentence.
   if (one[0] !== other[0]) return one.toLowerCase() === other.toLowerCase() && one.slice(1) === other.slice(1);
   const shorter = Math.min(one.length, other.length);
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < shorter && one[start] === other[start]) start++;
   while (start + end < shorter && one.at(-1 - end) === other.at(-1 - end)) end++;
   const changed = longer - start - end;

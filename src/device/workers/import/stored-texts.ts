@@ -23,7 +23,8 @@ export function lastTextOf(key: string, known: Known): Written {
 
 /** A row is the same card if it says what its file said last time, or what the learner has made of that. */
 export function versionsOf(key: string, known: Known): readonly Written[] {
-  const [last, shown] = [lastTextOf(key, known), shownOf(key, known)];
+  const last = lastTextOf(key, known);
+  const shown = shownOf(key, known);
   return last.prompt === shown.prompt && last.answer === shown.answer ? [last] : [last, shown];
 }
 

@@ -38,7 +38,8 @@ const LARGEST_LIST_BYTES = 50_000_000;
 export async function openArchive(file: Blob): Promise<Archive> {
   const listed = await new ZipReader(new BlobReader(file)).getEntries();
   const entries = new Map(listed.flatMap((entry) => (entry.directory ? [] : [[entry.filename, entry] as const])));
-  const [meta, list] = [entries.get('meta'), entries.get('media')];
+  const meta = entries.get('meta');
+  const list = entries.get('media');
   const declared = meta && numberIn(fieldsOf((await read(meta, false, 1000)) ?? new Uint8Array()), 1);
   const generation = declared || DATABASES.findLastIndex((name) => entries.has(name)) + 1;
   if (!DATABASES.some((name) => entries.has(name))) throw new Refusal('notPackage');

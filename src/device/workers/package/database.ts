@@ -113,7 +113,8 @@ function noteTypesIn(rows: (sql: string) => readonly SqlValue[][]): Collection['
         back: textIn(configOf(formats), 2),
       }));
       const fields = partsIn('fields').map(([title]) => textOf(title));
-      const [isCloze, css] = [numberIn(configOf(config), 1) === 1, textIn(configOf(config), 3)];
+      const isCloze = numberIn(configOf(config), 1) === 1;
+      const css = textIn(configOf(config), 3);
       return [numberOf(id), { name: textOf(name), isCloze, css, fields, templates }];
     }),
   );

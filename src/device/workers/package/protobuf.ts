@@ -3,7 +3,8 @@ import { PbfReader } from 'pbf';
 
 type Fields = readonly (readonly [tag: number, value: number | Uint8Array])[];
 
-const [VARINT, BYTES] = [0, 2];
+const VARINT = 0;
+const BYTES = 2;
 
 export function fieldsOf(message: Uint8Array): Fields {
   const fields: Fields[number][] = [];

@@ -50,7 +50,8 @@ export async function readPackage(
     const { find, found, tooLarge } = imageFinder(archive.medium, knownImages);
     const reading = { collection, now, findImage: find, decks: new Set(isTooMany ? [] : chosen.map(({ id }) => id)) };
     const [cards, remarks]: [FileCard[], Remark[]] = [[], []];
-    let [notes, done] = [0, 0];
+    let notes = 0;
+    let done = 0;
     for (const note of collection.notesIn(reading.decks)) {
       const read = await cardsOfNote(note, ++notes, reading);
       cards.push(...read.cards);

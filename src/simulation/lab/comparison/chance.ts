@@ -101,7 +101,8 @@ function nearestUnused(
 
 /** The position of the first that is not earlier than `at`. */
 function indexAt(sorted: readonly RecordedDraw[], at: number): number {
-  let [low, high] = [0, sorted.length];
+  let low = 0;
+  let high = sorted.length;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     if ((sorted[middle] as RecordedDraw).at < at) low = middle + 1;

@@ -110,6 +110,7 @@ function isSame(one: AnyMove, other: AnyMove): boolean {
 
 function isSameKindOfMessage(one: AnyMove, other: AnyMove): boolean {
   if (one.kind !== other.kind || !('packet' in one) || !('packet' in other)) return false;
-  const [mine, theirs] = [one.packet, other.packet];
+  const mine = one.packet;
+  const theirs = other.packet;
   return mine.from === theirs.from && mine.to === theirs.to && mine.message.kind === theirs.message.kind;
 }

@@ -24,6 +24,7 @@ function whyLossHasNoEffect({ change, own, changed, parting }: Comparison): stri
 function changedSettings({ change, original, setUp }: Comparison): readonly string[] {
   if (change.part.size !== undefined) return ['size'];
   const { entry } = setUp;
-  const [before, after] = [optionsOf(entry, original.setUp.settings), optionsOf(entry, setUp.settings)];
+  const before = optionsOf(entry, original.setUp.settings);
+  const after = optionsOf(entry, setUp.settings);
   return Object.keys(entry.optionFields ?? {}).filter((option) => before[option] !== after[option]);
 }

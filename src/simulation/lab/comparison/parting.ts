@@ -37,7 +37,8 @@ function differences(owns: readonly Stretch[], changeds: readonly Stretch[]): re
   const found: Parting[] = [];
   let open: Parting | null = null;
   for (const at of times) {
-    const [own, changed] = [stretchAt(owns, at), stretchAt(changeds, at)];
+    const own = stretchAt(owns, at);
+    const changed = stretchAt(changeds, at);
     if (own === undefined || changed === undefined) return [];
     if (own.clause !== changed.clause) {
       const side = changed.at === at ? 'changed' : 'own';

@@ -12,7 +12,8 @@ export interface Warning {
 }
 
 export function warningOf({ original, setUp, own, changed }: Comparison): Warning | null {
-  const [before, after] = [dangerOf(original.setUp), dangerOf(setUp)];
+  const before = dangerOf(original.setUp);
+  const after = dangerOf(setUp);
   if (after !== null) {
     const luck = changed.violation === null ? ' The changed run below just doesn’t happen to trigger it.' : '';
     return { label: before === null ? 'Unsafe' : 'Still unsafe', text: after + luck, tone: 'bad', unsafe: setUp };

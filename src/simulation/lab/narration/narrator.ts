@@ -57,7 +57,8 @@ function eventOf(
   if (move.kind === 'drop') return lossEvent(setUp, narrator, move.packet, before);
   if ('between' in move || move.kind === 'tick') return null;
   const self = 'packet' in move ? move.packet.to : move.node;
-  const [was, is] = [summaryOf(setUp.config, before, self), summaryOf(setUp.config, after, self)];
+  const was = summaryOf(setUp.config, before, self);
+  const is = summaryOf(setUp.config, after, self);
   const isChargeKept = Boolean(was.isInCharge) === Boolean(is.isInCharge);
   const told = narrator.decision(before, move) ?? plainNews(setUp, narrator, move, before, after);
   if (told.isRoutine && isChargeKept && !isByHand) return null;

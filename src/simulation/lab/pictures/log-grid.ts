@@ -46,7 +46,8 @@ const isSame = (one: Cell | undefined, other: Cell | undefined): boolean =>
 function struckAt({ setUp, run, cursor }: Moment, node: NodeId): ReadonlyMap<number, Cell> {
   const worldAt = (index: number): World<AnyProtocol> => run.kept()[index]?.world ?? run.before();
   for (let index = cursor; index >= 0 && index > cursor - REMEMBERED; index--) {
-    const [before, after] = [worldAt(index - 1), worldAt(index)];
+    const before = worldAt(index - 1);
+    const after = worldAt(index);
     if (before.nodes[node]?.durable === after.nodes[node]?.durable) continue;
     const [was = [], is = []] = [before, after].map((world) => summaryOf(setUp.config, world, node).row?.cells);
     const lost = was.flatMap((cell, place) => (isSame(cell, is[place]) ? [] : [[place + 1, cell] as const]));

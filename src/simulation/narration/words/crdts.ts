@@ -50,7 +50,8 @@ function setWords<State extends { readonly removed: readonly string[] }>(
   return {
     message: (step) => {
       const { name, sender, was, is } = step;
-      const [earlier, now] = [elements(was.durable.state), elements(is.durable.state)];
+      const earlier = elements(was.durable.state);
+      const now = elements(is.durable.state);
       const lost = listed(earlier.filter((element) => !now.includes(element)));
       const gained = listed(now.filter((element) => !earlier.includes(element)));
       if (lost) {

@@ -30,7 +30,8 @@ export const statefulSetWords: ProtocolWords<StatefulSet> = {
       );
     }
     if (is.volatile === was.volatile) return ignores(step, 'that order is stale');
-    const [ran, runs] = [was.volatile.runs, is.volatile.runs];
+    const ran = was.volatile.runs;
+    const runs = is.volatile.runs;
     if (runs === ran) {
       return routine(
         `${name} ${runs === null ? 'stays idle' : `keeps running db-0 #${runs}`}, because ${sender} requests no change`,

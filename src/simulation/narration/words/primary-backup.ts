@@ -68,7 +68,8 @@ const without = (log: readonly LoggedWrite[], other: readonly LoggedWrite[]): re
 
 /** A replica has accepted the log of a primary. */
 function follows({ name, sender, was, is }: NodeMove<PrimaryBackup>, epoch: number): Telling {
-  const [lost, gained] = [without(was.durable.log, is.durable.log), without(is.durable.log, was.durable.log)];
+  const lost = without(was.durable.log, is.durable.log);
+  const gained = without(is.durable.log, was.durable.log);
   const effects = [
     ...(was.durable.isPrimary ? ['steps down'] : []),
     ...(lost.length > 0 ? [`loses ${values(lost)}`] : []),

@@ -47,7 +47,8 @@ function serverStep(step: NodeMove<Raft>): ServerStep | null {
 }
 
 function changedRole(step: ServerStep): string | null {
-  const [led, leads] = [step.was.role === 'leader', step.is.role === 'leader'];
+  const led = step.was.role === 'leader';
+  const leads = step.is.role === 'leader';
   if (led === leads) return null;
   return leads ? elected(step) : steppedDown(step);
 }

@@ -4,8 +4,11 @@ import { routine, type ProtocolWords } from '#simulation/narration/protocol-word
 
 export const versionVectorsWords: ProtocolWords<VersionVectors> = {
   message: ({ name, sender, was, is }) => {
-    const [earlier, now] = [was.durable.siblings, is.durable.siblings];
-    const [gained, lost, kept] = [without(now, earlier), without(earlier, now), without(now, without(now, earlier))];
+    const earlier = was.durable.siblings;
+    const now = is.durable.siblings;
+    const gained = without(now, earlier);
+    const lost = without(earlier, now);
+    const kept = without(now, without(now, earlier));
     if (lost.length > 0) {
       const drops = gained.length > 0 ? `replaces ${values(lost)} with ${values(gained)}` : `drops ${values(lost)}`;
       return `${name} ${drops}, because ${sender}’s vector shows that ${sender} has seen and overwritten ${values(lost)}`;

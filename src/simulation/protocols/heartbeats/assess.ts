@@ -30,7 +30,8 @@ export function assessHeartbeats({ options, latency, loss }: ChosenSetUp): Asses
   };
 }
 
-const [A, B] = [0, 1];
+const A = 0;
+const B = 1;
 
 /** B's first heartbeat arrives at once, and the later ones are late or lost until A's timeout expires. */
 function silenceOf(config: RunConfig<Heartbeats>, timeout: number, areLost: boolean): readonly Move<Heartbeats>[] {

@@ -66,7 +66,8 @@ export const sessionReadsEntry: CatalogEntry<SessionReads> = {
   source: 'Terry et al. 1994, Session Guarantees for Weakly Consistent Replicated Data, §3–4',
   brokenRules,
   notes: (world) => {
-    const [own, seen] = [violationOf(world, 'readYourWrites'), violationOf(world, 'monotonicReads')];
+    const own = violationOf(world, 'readYourWrites');
+    const seen = violationOf(world, 'monotonicReads');
     return [
       ...(own ? [`${own.missing} was posted, and then its author did not see it`] : []),
       ...(seen ? [`${seen.missing} was seen, and then gone from the next read`] : []),

@@ -31,7 +31,8 @@ const agreement: Invariant<World<TwoPhaseCommit>> = {
   name: 'All who decide, decide the same',
   violation: ({ nodes }) => {
     const outcomes = nodes.map(({ durable }) => durable.outcome);
-    const [committed, aborted] = [outcomes.indexOf('commit'), outcomes.indexOf('abort')];
+    const committed = outcomes.indexOf('commit');
+    const aborted = outcomes.indexOf('abort');
     return committed >= 0 && aborted >= 0 ? `node ${committed} has committed, node ${aborted} has aborted` : null;
   },
 };

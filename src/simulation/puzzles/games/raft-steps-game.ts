@@ -138,7 +138,8 @@ function resultOf(
       if (!lacksEntry(before, step.leader, step.follower)) {
         return `${follower} moves on to term ${term}, because it hears from ${leader}, the leader of that term`;
       }
-      const [earlier, now] = [before.logs[step.follower] ?? '', after.logs[step.follower] ?? ''];
+      const earlier = before.logs[step.follower] ?? '';
+      const now = after.logs[step.follower] ?? '';
       const entry = `${leader}’s entry of term ${now.at(-1)}`;
       return now.startsWith(earlier)
         ? `${follower} stores ${entry}, because ${leader} leads the newest term that ${follower} knows`

@@ -122,7 +122,8 @@ function resultOf(step: SplitVoteStep, { servers }: SplitVote): string | null {
   }
   if (step.kind !== 'deliver') return null;
   const { kind, term } = step.message;
-  const [sender, receiver] = [nodeLetter(step.message.from), nodeLetter(step.message.to)];
+  const sender = nodeLetter(step.message.from);
+  const receiver = nodeLetter(step.message.to);
   return kind === 'RequestVote'
     ? `${receiver} votes for ${sender} and restarts its timer, because it has given no other vote in term ${term}`
     : `${receiver} now leads term ${term}, because with the vote of ${sender} it has ${MAJORITY} of ${servers.length}, which is a majority`;

@@ -18,7 +18,9 @@ export function mistakeAfter(play: RoundInPlay, { before, move, after }: Omit<St
   const { game, round } = play;
   const mistakes = round.guide?.mistakes ?? [];
   if (mistakes.length === 0 || testOf(round.goal, game)(after)) return undefined;
-  const [sentence, matchedBefore, matches] = [game.say(before, move), matcherAt(play, before), matcherAt(play, after)];
+  const sentence = game.say(before, move);
+  const matchedBefore = matcherAt(play, before);
+  const matches = matcherAt(play, after);
   for (const written of mistakes) {
     const said = written.after ? written.after.map((phrase) => valuesIn(sentence, phrase)).find(Boolean) : {};
     const known = said && matchedBefore(written.before ?? {}, said);

@@ -28,7 +28,8 @@ export function stepAt({ game, round }: RoundInPlay, before: unknown, index: num
 export function runScript(play: RoundInPlay, from: unknown, phrases: readonly string[], known: Values = {}): Script {
   const isGoal = testOf(play.round.goal, play.game);
   const steps: Step[] = [];
-  let [state, values] = [from, known];
+  let state = from;
+  let values = known;
   for (const phrase of phrases) {
     const found = isGoal(state) ? undefined : stepSaying(play, state, phrase, values);
     if (!found) continue;

@@ -74,7 +74,8 @@ function bundleOf(play: RoundInPlay, guide: Guide | undefined, state: unknown, c
 }
 
 function chainAfter(play: RoundInPlay, chains: readonly Chain[], first: Step): Bundle | undefined {
-  const [sentence, matches] = [play.game.say(first.before, first.move), matcherAt(play, first.before)];
+  const sentence = play.game.say(first.before, first.move);
+  const matches = matcherAt(play, first.before);
   for (const bundle of chains) {
     const [trigger = '', ...phrases] = bundle.moves;
     const found = valuesIn(sentence, trigger);

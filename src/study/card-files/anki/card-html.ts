@@ -32,7 +32,8 @@ export function cardHtml(front: ParsedTemplate, back: ParsedTemplate, design: De
   const isFilled = (field: string): boolean => field === `c${design.number}` || filling.filledFields.has(field);
   const hasText = (piece: Piece): boolean =>
     typeof piece === 'string' || piece.field === 'FrontSide' || isFilled(piece.field);
-  const [asked, told] = [piecesOf(front, isFilled).filter(hasText), piecesOf(back, isFilled).filter(hasText)];
+  const asked = piecesOf(front, isFilled).filter(hasText);
+  const told = piecesOf(back, isFilled).filter(hasText);
   const layout = layoutOf(asked, told, design);
   const sideOf = ({ pieces, styling }: SideLayout, isFront: boolean): SideHtml => ({
     html: pieces.map((piece) => (typeof piece === 'string' ? piece : filled(piece, filling, isFront))).join(''),

@@ -105,14 +105,13 @@ function questionIn(leaves: readonly Leaf[]): readonly Leaf[] {
 
 /** The leaves of the back with their pieces, without its copy of the front and its start as far as that repeats it. */
 function withoutFront(back: readonly Leaf[], question: readonly Leaf[]): ReadonlyMap<Leaf, readonly Piece[]> {
-  const [from, to] = [
-    back.findIndex(({ field }) => isFrontSide(field)),
-    back.findLastIndex(({ field }) => isFrontSide(field)),
-  ];
+  const from = back.findIndex(({ field }) => isFrontSide(field));
+  const to = back.findLastIndex(({ field }) => isFrontSide(field));
   const leaves = back.filter((_, at) => at <= from || at > to);
   const line = leaves.findIndex(({ isAnswerLine }) => isAnswerLine);
   const unrepeated = question.map(nameOf).filter(Boolean);
-  let [end, hasNews] = [-1, false];
+  let end = -1;
+  let hasNews = false;
   for (const [at, leaf] of leaves.slice(0, line < 0 ? undefined : line).entries()) {
     if (!leaf.field || (leaf.cover && at !== from)) continue;
     const index = unrepeated.indexOf(nameOf(leaf));

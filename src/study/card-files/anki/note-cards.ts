@@ -141,7 +141,8 @@ async function readText(text: NoteText, note: Note, type: NoteType, { findImage 
 /** If the second template asks the first one's answer and answers with its question, they are one text asked both ways. */
 function withMirrorsJoined(texts: readonly ReadText[]): readonly ReadText[] {
   const [one, other, ...rest] = texts;
-  const [first, second] = [one?.cards.get('front'), other?.cards.get('front')];
+  const first = one?.cards.get('front');
+  const second = other?.cards.get('front');
   if (!one || !other || first?.ord !== 0 || second?.ord !== 1) return texts;
   const shown = ({ markdown, plain }: Side): string => (markdown ?? plain).text;
   if (shown(one.front) !== shown(other.back) || shown(one.back) !== shown(other.front)) return texts;

@@ -58,7 +58,8 @@ export function templateParts(pieces: readonly Piece[], outer: Styling): Templat
     const isAsking = node.name === 'summary' && around?.isFold === true && hasField();
     const cover = isAsking ? undefined : (around ?? (isCovered || isFold ? { isFold: !isCovered } : undefined));
     const name = /^(?:button|template|textarea)$/.test(node.name) ? 'div' : node.name;
-    const [open, close] = [piecesIn(openingTag(name, node)), `</${name}>`];
+    const open = piecesIn(openingTag(name, node));
+    const close = `</${name}>`;
     const part = VOID.test(name)
       ? leafOf(name === 'br' ? open : [...open, close], cover, name === 'hr' && node.attributes['id'] === 'answer')
       : { open, close, parts: node.children.flatMap((child) => visit(child, cover)) };

@@ -88,7 +88,9 @@ export class FileBlocks {
     const { text, comments } = withoutComments(content);
     const typedLines = content.split('\n');
     for (const [at, line] of text.split('\n').entries()) {
-      const [index, typed, words] = [leaf.from + at, typedLines[at]?.trim() ?? '', line.trim()];
+      const index = leaf.from + at;
+      const typed = typedLines[at]?.trim() ?? '';
+      const words = line.trim();
       const source = (own.source ?? this.lineAt(index)).replace(typed, () => words).trimEnd();
       // Obsidian may keep a schedule in a quotation of its own.
       const isEmpty = (words === '' && typed !== '') || words.startsWith('[!sr');
@@ -168,7 +170,8 @@ function isUnderlinedHeading({ content, level }: Leaf, above: Block | undefined)
 function withoutComments(content: string): { text: string; comments: ReadonlyMap<number, readonly string[]> } {
   const comments = new Map<number, string[]>();
   if (!content.includes('-->')) return { text: content, comments };
-  let [line, counted] = [0, 0];
+  let line = 0;
+  let counted = 0;
   const replace = (whole: string, words: string | undefined, end: string | undefined, index: number): string => {
     if (words === undefined || end === '') return whole;
     line += content.slice(counted, index).split('\n').length - 1;

@@ -4,7 +4,8 @@ const BLOCK_TAG = /^\s*<\/?(?:div|p|center|details|summary)(?:\s[^<>]*)?>/;
 /** As in CommonMark, a block of HTML begins with a tag at the start of a line, and ends at an empty line. */
 export function withoutHtmlIndents(side: string): string {
   if (!side.includes('<')) return side;
-  let [isInHtml, isInFence] = [false, false];
+  let isInHtml = false;
+  let isInFence = false;
   /** The indent of the first line after the last tag. Deeper lines, such as inner items, keep the rest of theirs. */
   let base: number | undefined;
   const dedented = (line: string): string => {

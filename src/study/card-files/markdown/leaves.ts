@@ -34,7 +34,8 @@ function leavesIn(text: string, offset: number, outer: Place, indents: number): 
   let { items } = outer;
   let quotations = Number(outer.isQuoted);
   for (const [at, token] of tokens.entries()) {
-    const [from, to] = [offset + (token.map?.[0] ?? 0), offset + (token.map?.[1] ?? 0)];
+    const from = offset + (token.map?.[0] ?? 0);
+    const to = offset + (token.map?.[1] ?? 0);
     if (token.type === 'list_item_open') items = [...items, from];
     if (token.type === 'list_item_close') items = items.slice(0, -1);
     if (token.tag === 'blockquote') quotations += token.nesting;

@@ -58,7 +58,8 @@ export async function readMarkdown(
   files: readonly TextFile[],
   reading: MarkdownReading,
 ): Promise<Result<MarkdownCards, 'tooMany' | 'unknownMarkdown'>> {
-  const [guessed, counts] = [new Set<MarkdownStyle>(), new Map<MarkdownStyle, number>()];
+  const guessed = new Set<MarkdownStyle>();
+  const counts = new Map<MarkdownStyle, number>();
   const scanned: ScannedFile[] = [];
   let room = MOST_CARDS;
   for (const [index, { name, text }] of files.entries()) {

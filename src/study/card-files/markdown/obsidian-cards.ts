@@ -55,14 +55,16 @@ const withoutDecks = (question: string): string => question.replaceAll(DECK, '')
 function withTablesJoined(passages: readonly Passage[]): readonly Draft[] {
   const drafts = passages.map(cardsOfPassage);
   const isTableBelow = (at: number): boolean => {
-    const [above, first] = [passages[at - 1]?.at(-1), passages[at]?.[0]];
+    const above = passages[at - 1]?.at(-1);
+    const first = passages[at]?.[0];
     return first?.bare.startsWith('|') === true && above?.number === first.number - 2;
   };
   const looseAt = (at: number): Passage => (drafts[at]?.length === 0 ? (passages[at] ?? []) : []);
   return passages.flatMap((passage, at) => {
     const [draft] = drafts[at] ?? [];
     if (draft === undefined || !passage.some(isDivider)) return drafts[at] ?? [];
-    const [above, below] = [isTableBelow(at) ? looseAt(at - 1) : [], isTableBelow(at + 1) ? looseAt(at + 1) : []];
+    const above = isTableBelow(at) ? looseAt(at - 1) : [];
+    const below = isTableBelow(at + 1) ? looseAt(at + 1) : [];
     return {
       ...draft,
       blocks: [...above, ...passage, ...below],
@@ -88,7 +90,8 @@ function cardsOfPassage(passage: Passage): readonly Draft[] {
   const rest = passage.filter((block) => !used.has(block));
   if (!rest.some((block) => hasGap(block.bare) || highlightsIn(block).length > 0)) return inline;
   // Releases up to 1.1.0 also made a gap of what lies between two comparisons.
-  const [question, former] = [withGaps(rest, highlightsIn), withGaps(rest, equalsPairsIn)];
+  const question = withGaps(rest, highlightsIn);
+  const former = withGaps(rest, equalsPairsIn);
   return [...inline, { blocks: rest, question, answer: '', ...(former !== question && { formerQuestion: former }) }];
 }
 

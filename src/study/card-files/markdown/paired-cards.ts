@@ -19,7 +19,8 @@ export function pairedCards(blocks: readonly Block[]): readonly Draft[] {
     if (block.level > 0) topic = tagOfHeading(block);
     const sign = block.kind === 'text' ? /^[^=]*[^<>!=](?==[^=>])/.exec(block.bare)?.[0].length : undefined;
     if (sign === undefined) return [];
-    const [question, answer] = [block.words.slice(0, sign).trim(), block.words.slice(sign + 1).trim()];
+    const question = block.words.slice(0, sign).trim();
+    const answer = block.words.slice(sign + 1).trim();
     return question === '' || answer === '' ? [] : { blocks: [block], question, answer, topic };
   });
   return drafts.length >= linesIn(blocks) / 2 ? drafts : [];

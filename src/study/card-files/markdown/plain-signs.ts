@@ -28,7 +28,8 @@ const FIRST_SIGNS = new RegExp([SETTLED, FORMULA, OTHERS].map(({ source }) => so
 function withoutCodeAndFormulas(text: string): { readonly bare: string; readonly dollars: readonly number[] } {
   const [pieces, dollars]: [string[], number[]] = [[], []];
   const signs = new RegExp(FIRST_SIGNS);
-  let [done, hasMistake] = [0, false];
+  let done = 0;
+  let hasMistake = false;
   for (let found = signs.exec(text); found; found = signs.exec(text)) {
     const { 0: whole, groups: { display, tex, escape, gap } = {}, index } = found;
     if (escape !== undefined) continue;
@@ -88,7 +89,8 @@ function emphasisIn(bare: string): readonly number[] {
   const literal: Run[] = [];
   let open = new Map<string, Run>();
   for (const { 0: signs, index } of bare.matchAll(/\*+|_+|~~|\n[ \t]*(?=\n|[-*+] )/g)) {
-    const [run, opener] = [{ signs, index }, open.get(signs.charAt(0))];
+    const run = { signs, index };
+    const opener = open.get(signs.charAt(0));
     const [before = ' ', after = ' '] = [bare[index - 1], bare[index + signs.length]];
     if (signs.startsWith('\n')) open = new Map();
     else if (opener && isFlanking(signs, before, after)) {
@@ -117,8 +119,10 @@ const RESERVED_NAME =
 function isEmphasis(bare: string, opener: Run, closer: Run): boolean {
   const inside = bare.slice(opener.index + opener.signs.length, closer.index);
   const end = closer.index + closer.signs.length;
-  const [before, after] = [bare.slice(Math.max(0, opener.index - 2), opener.index), bare.slice(end, end + 2)];
-  const [opensInWord, closesInWord] = [endsTerm(before.at(-1)), isOfWord(after[0])];
+  const before = bare.slice(Math.max(0, opener.index - 2), opener.index);
+  const after = bare.slice(end, end + 2);
+  const opensInWord = endsTerm(before.at(-1));
+  const closesInWord = isOfWord(after[0]);
   if (opener.signs === '__' && /^\w+$/.test(inside)) {
     return !RESERVED_NAME.test(inside) && !/\w\.$/.test(before) && !/^(?:\(|\.\w)/.test(after);
   }

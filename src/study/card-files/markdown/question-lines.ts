@@ -24,7 +24,8 @@ export const isOuterText = ({ kind, isQuoted, depth, marker }: Block): boolean =
 /** Each way of writing a question picks its lines. Not every question has a question mark, as in "Name three logs". */
 const ways: Readonly<Record<string, (blocks: readonly Block[]) => readonly Block[]>> = {
   numbered: (blocks) => {
-    let [expected, isInAnswerList] = [1, false];
+    let expected = 1;
+    let isInAnswerList = false;
     return blocks.filter((block) => {
       const number = isOuterText(block) ? Number.parseInt(block.marker) : Number.NaN;
       if (block.level > 0) [expected, isInAnswerList] = [1, false];

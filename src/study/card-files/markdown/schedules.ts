@@ -29,7 +29,8 @@ export function memoriesInComment(comment: string, now: Instant): readonly (Impo
       const hasFsrs = values[0] === 'fsrs';
       const [due = '', interval, third, fourth, state] = values.slice(Number(hasFsrs));
       if (hasFsrs && state === '0') return null;
-      const [dueDay, intervalDays] = [dayOf(due, now), Number(interval)];
+      const dueDay = dayOf(due, now);
+      const intervalDays = Number(interval);
       const reviewed = hasFsrs ? dayOf(values.at(-1) ?? '', now) : Number.NaN;
       const strength = hasFsrs
         ? { ease: 0, stability: Number(third), difficulty: Number(fourth) }
@@ -52,7 +53,8 @@ export function memoryInProperties(blocks: readonly Block[], now: Instant): Impo
       ?.trim() ?? '';
   const due = valueOf('next-schedule');
   if (due === '' || due === 'nil') return null;
-  const [dueDay, intervalDays] = [dayOf(due, now), Math.max(1, Number(valueOf('last-interval')) || 1)];
+  const dueDay = dayOf(due, now);
+  const intervalDays = Math.max(1, Number(valueOf('last-interval')) || 1);
   if (Number.isNaN(dueDay)) return undefined;
   const lastDay = dayOf(valueOf('last-reviewed'), now) || dueDay - intervalDays;
   return memoryFrom({ dueDay, lastDay, intervalDays, ease: Number(valueOf('ease-factor')) || 0 }, studyDayOf(now));

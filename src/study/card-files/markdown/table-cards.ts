@@ -27,7 +27,8 @@ function rowReader(names: readonly string[], topic: string): (row: Block) => Dra
     wanted.map((role) => roles.indexOf(role)).find((at) => at >= 0);
   const told = named('answer', 'meaning');
   const asked = named('question', 'term') ?? Number(told === 0 || (names.length > 2 && roles[0] === 'other'));
-  const [answerAt, tagsAt] = [told ?? asked + 1, named('tags')];
+  const answerAt = told ?? asked + 1;
+  const tagsAt = named('tags');
   // In a quiz, column "A" is the first option, which releases up to 1.5.0 took for the answer.
   const keyAt = optionLabelOf(names[answerAt] ?? '') ? answerKeysAmong(names)[0] : undefined;
   return (row) => {

@@ -50,7 +50,8 @@ function optionsIn(list: JsonValue): readonly Option[] {
     return list.split(separator, MOST_OPTIONS + 1).map((text) => optionOf(text));
   }
   const { keys, values } = list;
-  const [texts, labels] = [valueAt(list, 'text'), textsIn(valueAt(list, 'label') ?? '')];
+  const texts = valueAt(list, 'text');
+  const labels = textsIn(valueAt(list, 'label') ?? '');
   if (isContainer(texts)) return texts.values.map((text, at) => optionOf(text, labels[at] || undefined));
   if (keys && values.every(isBoolean) && !keys.every(optionLabelOf)) {
     return keys.map((text, at) => ({ text, isCorrect: values[at] === 'true' }));

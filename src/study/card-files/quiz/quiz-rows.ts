@@ -31,7 +31,8 @@ export function quizRowsOf(table: CardTable, columnsByType: ReadonlyMap<string, 
   );
   const answerColumns = [columns.answer, ...(isGuessed ? [...answerKeysAmong(table.names), former.answer] : [])];
   for (const [at, row] of table.rows.entries()) {
-    const [item, cells] = [items[at], [...row.cells]];
+    const item = items[at];
+    const cells = [...row.cells];
     const solutions = item ? solve(item) : [];
     const formerColumns = { ...former, answer: formerAnswerColumn(table, cells, former) };
     if (item && (isGuessed || solutions.length > 0)) {

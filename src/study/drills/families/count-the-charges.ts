@@ -64,7 +64,8 @@ function drawPayment(random: Random, level: Level): Payment {
   const keys = shuffled(['a7', 'c2', 'e9', 'f4', 'b5'], random);
   const length = level === 1 ? 3 : 4;
   const newKeyShare = { 1: between(random, 0, 1), 2: 0.5, 3: 0.1 }[level];
-  let [keyAt, hour] = [0, 0];
+  let keyAt = 0;
+  let hour = 0;
   const attempts = Array.from({ length }, (_, at): Attempt => {
     if (random() < newKeyShare) keyAt++;
     // With multiples of five, no attempt arrives just as its key expires.

@@ -10,7 +10,8 @@ type Nameable = Pick<Import, 'id' | 'label' | 'names'>;
 /** The name to show for each deck, by its ID. No two are the same, even if devices chose one name before they synced. */
 export function deckNamesOf(all: readonly Nameable[]): ReadonlyMap<string, string> {
   const groups = groupedBy(all, plainNameOf);
-  const [names, taken] = [new Map<string, string>(), new Set<string>()];
+  const names = new Map<string, string>();
+  const taken = new Set<string>();
   // Sorted by ID, so that every device numbers the decks alike.
   for (const deck of all.toSorted((one, other) => compareText(one.id, other.id))) {
     const name = freeName(nameAmong(deck, groups.get(plainNameOf(deck)) ?? []), taken);

@@ -28,7 +28,8 @@ export function afterSchedulesImported(row: CardRow, { cards }: EventOf<'schedul
 
 /** Must say of each card what `afterSchedulesImported` says of a row that only imports have changed. */
 export function deckAfterSchedulesImported(row: OwnDeckRow, { cards }: EventOf<'schedulesImported'>): OwnDeckRow {
-  const [dueDays, suspended] = [new Map(row.imported?.dueDays), new Set(row.imported?.suspended)];
+  const dueDays = new Map(row.imported?.dueDays);
+  const suspended = new Set(row.imported?.suspended);
   for (const { card, memory, isSuspended } of cards) {
     if (memory) dueDays.set(card, importedDueDay(memory));
     else dueDays.delete(card);

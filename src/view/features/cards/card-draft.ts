@@ -27,7 +27,8 @@ export function wordingLengthError({ prompt, answer }: Sides): string | null {
 
 /** Why an own card is too long, or `null`. Older imports have stored longer ones, which may stay as long as they are. */
 export function cardLengthError(text: Sides, stored: Sides | undefined): string | null {
-  const [length, limit] = [cardLengthOf(text), Math.max(LONGEST_CARD_CHARACTERS, stored ? cardLengthOf(stored) : 0)];
+  const length = cardLengthOf(text);
+  const limit = Math.max(LONGEST_CARD_CHARACTERS, stored ? cardLengthOf(stored) : 0);
   if (length <= limit) return null;
   const [has, holds] = [length, LONGEST_CARD_CHARACTERS].map((count) => count.toLocaleString('en'));
   return `A card is limited to ${holds} characters, and this one has ${has}. Split it into several cards.`;
@@ -58,7 +59,8 @@ export function asTyped(text: CardText): CardText {
 
 /** Puts the text that names some images on lines of its own, at this position of a side. */
 export function withImages(side: string, at: number, markdown: string): string {
-  const [before, after] = [side.slice(0, at), side.slice(at)];
+  const before = side.slice(0, at);
+  const after = side.slice(at);
   return `${before}${before === '' || before.endsWith('\n') ? '' : '\n'}${markdown}${after.startsWith('\n') ? '' : '\n'}${after}`;
 }
 

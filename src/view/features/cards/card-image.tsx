@@ -2,7 +2,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { imageUrlOf } from '#device/services/images/image-url.ts';
 import { useServices } from '#device/services/services.ts';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import css from './card-image.module.css';
+import styles from './card-image.module.css';
 import { hasNoWidth, type ImageLook, lookOf } from './image-look.ts';
 
 interface CardImageProps {
@@ -31,11 +31,11 @@ function Picture({ id, description }: CardImageProps) {
   const [look, setLook] = useState<ImageLook>();
   const [view, setView] = useState<'small' | 'large' | 'zoomed' | 'broken'>('small');
   const name = description || 'Image';
-  if (image === undefined) return <span class={css.waiting} />;
+  if (image === undefined) return <span class={styles.waiting} />;
   if (image === null || view === 'broken') {
     const missing = sync.isOn() ? 'hasn’t synced to this device yet' : 'isn’t on this device';
     return (
-      <span class={css.missing}>
+      <span class={styles.missing}>
         This image {image === null ? missing : 'can’t be shown in this browser'}
         <span aria-hidden="true">{description && `: ${description}`}</span>.
       </span>
@@ -48,7 +48,7 @@ function Picture({ id, description }: CardImageProps) {
       <button
         type="button"
         data-print="yes"
-        class={css.image}
+        class={styles.image}
         {...looks}
         data-fluid={isFluid || undefined}
         aria-label={look?.isTall ? TALL : 'Enlarge image'}
@@ -61,15 +61,15 @@ function Picture({ id, description }: CardImageProps) {
           onLoad={(event) => setLook(lookOf(event.currentTarget))}
           onError={() => setView('broken')}
         />
-        {look?.isTall && <span class={css.more}>{TALL}</span>}
+        {look?.isTall && <span class={styles.more}>{TALL}</span>}
       </button>
       {view !== 'small' && (
-        <div class={css.viewer}>
+        <div class={styles.viewer}>
           <Dialog title="Image" isOpen onClose={() => setView('small')}>
-            <div class={css.frame}>
+            <div class={styles.frame}>
               <button
                 type="button"
-                class={css.large}
+                class={styles.large}
                 {...looks}
                 aria-label={`Zoom in on: ${name}`}
                 aria-pressed={view === 'zoomed'}

@@ -1,6 +1,6 @@
 import { useId } from 'preact/hooks';
 import type { Deck } from '#content/compiled.ts';
-import css from '#view/ui/controls/select.module.css';
+import styles from '#view/ui/controls/select.module.css';
 
 interface ChoiceFieldProps {
   readonly label: string;
@@ -14,7 +14,7 @@ export function ChoiceField({ label, value, options, onChange }: ChoiceFieldProp
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <select id={id} class={css.select} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+      <select id={id} class={styles.select} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
         {options.map(([each, words]) => (
           <option key={each} value={each}>
             {words}

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { hasMarkdownSigns } from '#content/own-cards/markdown-escapes.ts';
 import { differenceOf, type SideVersion } from '#content/own-cards/own-card-difference.ts';
-import css from './compared-side.module.css';
+import styles from './compared-side.module.css';
 import { OwnText } from './own-text.tsx';
 
 /** With more marks than this, listening to both versions is quicker than listening to a list. */
@@ -14,12 +14,12 @@ export function ComparedSide({ side, other }: { readonly side: SideVersion; read
   const marks = shown.filter(({ isGap }) => isGap).map(({ text }) => text);
   const isListed = marks.length > 0 && marks.length <= MOST_SPOKEN_MARKS && shown.length > 1;
   return (
-    <div class={css.side} translate={false}>
+    <div class={styles.side} translate={false}>
       <OwnText stretches={[{ kind, runs: shown }]} isShown isCompared />
       {/* Screen readers do not say which words are marked. */}
       {isListed && <span class="hidden-text"> Only here: {marks.join(', ')}</span>}
       {typed && (
-        <div class={`quiet ${css.typed}`}>
+        <div class={`quiet ${styles.typed}`}>
           The text is the same. This version is typed as:
           <OwnText stretches={[{ kind: 'text', runs: typed }]} isShown isCompared />
         </div>

@@ -10,7 +10,7 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import { directionOf } from '#view/ui/text/direction.ts';
 import face from './card-face.module.css';
 import { CardImage } from './card-image.tsx';
-import css from './formatted-text.module.css';
+import styles from './formatted-text.module.css';
 import { Formula, loadFormulas } from './formula.tsx';
 
 interface FormattedTextProps {
@@ -40,7 +40,7 @@ export function FormattedText({ runs, isShown, wordsOf, size }: FormattedTextPro
   }, []);
   useLayoutEffect(() => markScrolling(box.current), [source]);
   return (
-    <div ref={box} class={classNames(css.formatted, size)}>
+    <div ref={box} class={classNames(styles.formatted, size)}>
       {content}
     </div>
   );
@@ -91,7 +91,7 @@ function elementOf(node: CardElement, children: ComponentChildren): ComponentChi
     case 'heading':
       return (
         <p dir={dir()}>
-          <strong class={css.heading}>{children}</strong>
+          <strong class={styles.heading}>{children}</strong>
         </p>
       );
     case 'pre':
@@ -102,7 +102,7 @@ function elementOf(node: CardElement, children: ComponentChildren): ComponentChi
       );
     case 'table':
       return (
-        <div class={css.table} dir={dir()} data-scrolls>
+        <div class={styles.table} dir={dir()} data-scrolls>
           <table>{children}</table>
         </div>
       );

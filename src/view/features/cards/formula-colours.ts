@@ -3,7 +3,8 @@
 type Rgb = readonly number[];
 
 /** The luminances that have a contrast of 4.5 to the surfaces of a card in the light and in the dark theme. */
-const [MOST_ON_LIGHT, LEAST_ON_DARK] = [0.14, 0.28];
+const MOST_ON_LIGHT = 0.14;
+const LEAST_ON_DARK = 0.28;
 
 export function adaptColours(math: Element): void {
   // Temml draws a rule as a black space.

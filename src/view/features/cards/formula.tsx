@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { WordRun } from '#content/own-cards/own-card-sides.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import css from './formatted-text.module.css';
+import styles from './formatted-text.module.css';
 import { formulaWords } from './formula-words.ts';
 import type { GAP_COLOUR, mathOf } from './formulas.ts';
 
@@ -47,7 +47,7 @@ export function Formula({ runs, isBlock, isShown }: FormulaProps) {
       <span class="hidden-text">{` ${words} `}</span>
       <span
         ref={box}
-        class={classNames(css.formula, isBlock && css.display, isInGap && css.inGap)}
+        class={classNames(styles.formula, isBlock && styles.display, isInGap && styles.inGap)}
         dir="ltr"
         translate={false}
         data-scrolls

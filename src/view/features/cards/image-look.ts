@@ -26,7 +26,8 @@ export function hasNoWidth({ type, bytes }: { readonly type: string; readonly by
 function lightShareOfOutlines(image: HTMLImageElement): number {
   const pixels = pixelsOf(image);
   const isInk = (at: number): boolean => (pixels[at + 3] ?? 255) > 32;
-  let [outlines, light] = [0, 0];
+  let outlines = 0;
+  let light = 0;
   for (let at = 0; at < pixels.length; at += 4) {
     if (!isInk(at) || [-4, 4, -4 * SAMPLE_PIXELS, 4 * SAMPLE_PIXELS].every((step) => isInk(at + step))) continue;
     outlines++;

@@ -177,7 +177,8 @@ const cardOf = (text: CardText, part: CardPart) => ({ id: ownCardId('draft', par
 /** Shows how a card with gaps is asked, and how a formatted one looks. A plain card looks as it is typed. */
 function DraftPreview({ text }: { readonly text: CardText }) {
   const parts = partsOfPrompt(text.prompt);
-  const [hasGap, isFormatted] = [parts[0] !== 'front', hasFormatting(text)];
+  const hasGap = parts[0] !== 'front';
+  const isFormatted = hasFormatting(text);
   // Whoever pastes a whole book by mistake should not have to wait for its preview.
   if ((!hasGap && !isFormatted) || cardLengthOf(text) > 3 * LONGEST_CARD_CHARACTERS) return null;
   return (
@@ -203,7 +204,8 @@ interface ImageButtonsProps {
 
 /** The picker of some phones does not offer the camera, so a touch screen gets a button for it. */
 function ImageButtons({ isOff, onChoose }: ImageButtonsProps) {
-  const [files, camera] = [useRef<HTMLInputElement>(null), useRef<HTMLInputElement>(null)];
+  const files = useRef<HTMLInputElement>(null);
+  const camera = useRef<HTMLInputElement>(null);
   const choose = ({ currentTarget: input }: { readonly currentTarget: HTMLInputElement }) => {
     if (input.files?.length) onChoose([...input.files]);
     // Otherwise, there would be no event when the learner chooses the same file again.

@@ -44,7 +44,8 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
       close('Original restored.'),
     );
   const submit = () => {
-    const [prompt, answer] = [words.prompt.trim(), words.answer.trim()];
+    const prompt = words.prompt.trim();
+    const answer = words.answer.trim();
     const error = draftError({ prompt, answer }, prompt.includes('{{')) ?? wordingLengthError({ prompt, answer });
     if (error !== null) return setAdvice(error);
     if (prompt === card.prompt && answer === (card.answer ?? '')) return row?.reworded ? restore() : close(null);

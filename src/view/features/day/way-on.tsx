@@ -7,7 +7,7 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
 import { stepWords, taskWords, type Way } from './step-words.ts';
-import css from './way-on.module.css';
+import styles from './way-on.module.css';
 
 export interface WayOn extends Way {
   readonly minutes?: number;
@@ -82,7 +82,7 @@ interface WayOnProps {
 
 export const WayOnButton = ({ way: { label, path, step, minutes }, onClick }: WayOnProps): VNode => (
   <Button variant="go" href={onClick ? undefined : href(path)} onClick={onClick}>
-    <span class={css.words}>
+    <span class={styles.words}>
       {label}{' '}
       {minutes && (
         <small>

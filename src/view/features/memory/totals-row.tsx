@@ -1,6 +1,6 @@
 import { nounFor } from '#base/counted.ts';
 import type { Totals } from '#study/progress/course/totals.ts';
-import css from './totals-row.module.css';
+import styles from './totals-row.module.css';
 
 /** What the learner has done so far. A count appears once it is more than zero, but not alone, where it looks stray. */
 export function TotalsRow({ totals: { sections, puzzles, outages } }: { readonly totals: Totals }) {
@@ -8,7 +8,7 @@ export function TotalsRow({ totals: { sections, puzzles, outages } }: { readonly
   const shown = counts.filter(([, count]) => count > 0);
   if (shown.length < 2) return null;
   return (
-    <ul class={css.totals} aria-label="Done so far">
+    <ul class={styles.totals} aria-label="Done so far">
       {shown.map(([noun, count]) => (
         <li key={noun}>
           <b>{count}</b> {nounFor(count, noun)}

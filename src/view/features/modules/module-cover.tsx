@@ -3,7 +3,7 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import type { ModuleState } from '#study/progress/course/module-state.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { CheckRing, checkWords } from './check-ring.tsx';
-import css from './module-cover.module.css';
+import styles from './module-cover.module.css';
 
 interface ModuleCoverProps {
   readonly module: ModuleSummary;
@@ -16,19 +16,19 @@ interface ModuleCoverProps {
 /** A module's drawing and title in its colour, with how far the learner has come and the emblem of a passed check. */
 export function ModuleCover({ module, state, children }: ModuleCoverProps) {
   return (
-    <div class={css.cover} data-hue={module.hue}>
-      <div class={css.words}>
+    <div class={styles.cover} data-hue={module.hue}>
+      <div class={styles.words}>
         {children}
         <p class="kicker">
           <span aria-hidden>{module.id} · </span>
           {stateWords(module, state)}
         </p>
       </div>
-      <div class={css.picture}>
+      <div class={styles.picture}>
         <DrawingView drawing={module.cover} />
       </div>
       {state?.isPassed && (
-        <div class={css.emblem} role="img" aria-label={`Module ${module.id} badge`}>
+        <div class={styles.emblem} role="img" aria-label={`Module ${module.id} badge`}>
           <CheckRing state={state} />
         </div>
       )}

@@ -9,7 +9,7 @@ import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 import { pathOfStep } from '#study/progress/course/next-step.ts';
 import { CheckRing, checkWords } from './check-ring.tsx';
 import type { ExtraOffers } from './extra-offers.ts';
-import css from './section-list.module.css';
+import styles from './section-list.module.css';
 import { isDone, type SectionMarks } from './section-marks.ts';
 
 interface SectionListProps {
@@ -44,7 +44,7 @@ export function CoreSections({ state, isOverview = false, isCurrent = true, ...l
   const next = state ? entries.findIndex(({ path }) => state.next && path === pathOfStep(state.next)) : 0;
   const first = Math.max(0, Math.min(next, entries.length - SHORT_ENTRIES));
   return (
-    <ol class={`${css.steps} ${isOverview ? css.overview : css.tiles}`}>
+    <ol class={`${styles.steps} ${isOverview ? styles.overview : styles.tiles}`}>
       {entries.map((entry, index) => (
         <li key={entry.title} data-far={(isOverview && (index < first || index >= first + SHORT_ENTRIES)) || undefined}>
           <EntryLink {...entry} isNext={isCurrent && index === next} />
@@ -55,7 +55,7 @@ export function CoreSections({ state, isOverview = false, isCurrent = true, ...l
 }
 
 export const DeeperSections = (list: SectionListProps) => (
-  <ul class={`${css.steps} ${css.tiles}`}>
+  <ul class={`${styles.steps} ${styles.tiles}`}>
     {list.module.deeper.map((section) => (
       <li key={section.id}>
         <EntryLink {...entryOf(section, list)} isNext={false} />
@@ -96,9 +96,9 @@ const EntryLink = ({
   isFinished,
   isNext,
 }: Entry & { readonly isNext: boolean }) => (
-  <a class={css.step} href={href(path)} data-next={isNext || undefined}>
-    <span class={css.thumbnail}>{picture}</span>
-    <span class={css.words}>
+  <a class={styles.step} href={href(path)} data-next={isNext || undefined}>
+    <span class={styles.thumbnail}>{picture}</span>
+    <span class={styles.words}>
       <span>
         {title}
         {WORD_GAP}
@@ -107,7 +107,7 @@ const EntryLink = ({
         {isFinished && <Icon name="check" />}
         <span>
           {isNext ? `Next · ${note}` : note}
-          {extraNote && <span class={css.extra}>{extraNote}</span>}
+          {extraNote && <span class={styles.extra}>{extraNote}</span>}
         </span>
       </span>
     </span>

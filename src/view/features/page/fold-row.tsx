@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import css from './fold-row.module.css';
+import styles from './fold-row.module.css';
 
 interface FoldRowProps {
   readonly title: string;
@@ -14,17 +14,17 @@ interface FoldRowProps {
 export function FoldRow({ title, end, isOpen = false, children }: FoldRowProps) {
   const summary = (
     <>
-      <h2 class={css.title}>{title}</h2> {end !== undefined && <span class={`quiet ${css.end}`}>{end}</span>}
+      <h2 class={styles.title}>{title}</h2> {end !== undefined && <span class={`quiet ${styles.end}`}>{end}</span>}
     </>
   );
   return (
     <Disclosure summary={summary} isOpen={isOpen}>
-      <div class={`stack loose ${css.inside}`}>{children}</div>
+      <div class={`stack loose ${styles.inside}`}>{children}</div>
     </Disclosure>
   );
 }
 
 /** A list of `FoldRow` and `LinkRow`. */
 export const Rows = ({ children }: { readonly children: ComponentChildren }) => (
-  <div class={`box lines ${css.rows}`}>{children}</div>
+  <div class={`box lines ${styles.rows}`}>{children}</div>
 );

@@ -7,7 +7,7 @@ import { hiddenBlank } from '#view/ui/text/markup.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { citedOrder } from '#view/features/reading/cited-order.ts';
 import { PrintedBlock, PrintedSteps } from './printed-steps.tsx';
-import css from './printed-reading.module.css';
+import styles from './printed-reading.module.css';
 import { References } from '#view/features/reading/references.tsx';
 import { WholeIdea } from '#view/features/reading/whole-idea.tsx';
 
@@ -40,7 +40,7 @@ function Reading({ content, section, heading: Heading, subheading: Subheading }:
   const sources = citedOrder([textsOfSummary(section), section.steps, section.atWork], content.sources);
   return (
     <References sources={sources}>
-      <article class={css.section} data-hue={module.hue}>
+      <article class={styles.section} data-hue={module.hue}>
         <p class="kicker">
           {module.id} {module.title} · {placeWords(content.summary, section.id)}
         </p>
@@ -82,7 +82,7 @@ function TakeAlong({
   return (
     <section>
       <Heading>From memory</Heading>
-      <ul class={css.recall}>
+      <ul class={styles.recall}>
         {cards.map(({ id, prompt }) => (
           <Prose as="li" key={id} text={prompt} blank={hiddenBlank} />
         ))}

@@ -12,7 +12,7 @@ import { seenOnAndWhen } from '#view/figures/transcript/seen-on.ts';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
-import css from './printed-reading.module.css';
+import styles from './printed-reading.module.css';
 
 interface PrintedStepsProps {
   readonly section: Lesson;
@@ -31,7 +31,7 @@ export function PrintedSteps({ section, content: { records, questions }, heading
       <section key={step.id} class="stack loose">
         <Heading class="subhead">{step.page.title}</Heading>
         {step.drawing && (
-          <div class={css.drawing}>
+          <div class={styles.drawing}>
             <Banner>
               <DrawingView drawing={step.drawing} />
             </Banner>
@@ -73,7 +73,7 @@ export function PrintedBlock({ block, records }: PrintedBlockProps) {
       return <PrintedFigure figure={block} />;
     case 'models':
       return (
-        <dl class={`stack ${css.models}`}>
+        <dl class={`stack ${styles.models}`}>
           {block.models.map(({ id, name, meaning }) => (
             <div key={id}>
               <dt>{name}</dt>
@@ -90,7 +90,7 @@ export function PrintedBlock({ block, records }: PrintedBlockProps) {
       );
     case 'own-words':
       return (
-        <div class={css.guess}>
+        <div class={styles.guess}>
           <p>
             <b>In your own words.</b> <Prose text={block.prompt} />
           </p>
@@ -122,13 +122,13 @@ function PrintedFigure({ figure }: { readonly figure: Figure }) {
   const { title, prediction, again, outcome } = figure;
   const titleId = useId();
   return (
-    <figure class={css.figure} aria-labelledby={titleId}>
+    <figure class={styles.figure} aria-labelledby={titleId}>
       <figcaption id={titleId}>{title}</figcaption>
       <Prose as="p" text={prediction.prompt} />
       <PrintedRun run={figure} title={title} />
       {again && (
         <>
-          <p class={css.again}>Then: {again.title}</p>
+          <p class={styles.again}>Then: {again.title}</p>
           <PrintedRun run={again} title={again.title} />
         </>
       )}
@@ -139,11 +139,11 @@ function PrintedFigure({ figure }: { readonly figure: Figure }) {
 
 function PrintedRun({ run, title }: { readonly run: Run; readonly title: string }) {
   return (
-    <div class={css.run}>
-      <div class={css.picture}>
+    <div class={styles.run}>
+      <div class={styles.picture}>
         <RunDiagram run={run} title={title} />
       </div>
-      <ol class={css.steps} aria-label={`Steps in: ${title}`}>
+      <ol class={styles.steps} aria-label={`Steps in: ${title}`}>
         {run.events.map(({ text }) => (
           <Prose as="li" text={text} />
         ))}

@@ -1,7 +1,7 @@
 import type { QuestionSummary } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import css from './question-banner.module.css';
+import styles from './question-banner.module.css';
 
 interface QuestionBannerProps {
   readonly question: QuestionSummary;
@@ -12,11 +12,11 @@ interface QuestionBannerProps {
 /** One of the questions to ask, which leads to its row in their table. */
 export function QuestionBanner({ question: { id, text, why }, isExplained = false }: QuestionBannerProps) {
   return (
-    <a class={css.banner} href={href(`/questions/#${id}`)}>
-      <span class={css.mark} aria-hidden>
+    <a class={styles.banner} href={href(`/questions/#${id}`)}>
+      <span class={styles.mark} aria-hidden>
         ?
       </span>
-      <span class={css.words}>
+      <span class={styles.words}>
         <span class={isExplained ? 'kicker' : 'hidden-text'}>A question to ask </span>
         <b>{text} </b>
         {isExplained && <span class="quiet">{plainText(why)}</span>}

@@ -1,7 +1,7 @@
 import type { QuestionSummary } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import css from './questions-table.module.css';
+import styles from './questions-table.module.css';
 
 interface QuestionsTableProps {
   readonly questions: readonly QuestionSummary[];
@@ -12,7 +12,7 @@ interface QuestionsTableProps {
 /** The questions to ask at a glance, each leading to its examples and traps. */
 export function QuestionsTable({ questions, hasRoom = false }: QuestionsTableProps) {
   return (
-    <table class={css.table}>
+    <table class={styles.table}>
       <thead>
         <tr>
           <th scope="col">Question to ask</th>
@@ -27,7 +27,7 @@ export function QuestionsTable({ questions, hasRoom = false }: QuestionsTablePro
               <a href={href(`/questions/#${id}`)}>{text}</a>
             </th>
             <td>{plainText(why)}</td>
-            {hasRoom && <td class={css.room} />}
+            {hasRoom && <td class={styles.room} />}
           </tr>
         ))}
       </tbody>

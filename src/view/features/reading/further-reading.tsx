@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { Source } from '#content/reference/source.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { SourceLine } from '#view/ui/text/source-line.tsx';
-import css from './further-reading.module.css';
+import styles from './further-reading.module.css';
 
 interface FurtherReadingProps {
   readonly readings: readonly { readonly source: string; readonly text: string }[];
@@ -11,7 +11,7 @@ interface FurtherReadingProps {
 
 /** Books and papers, each with a reason to read it. */
 export const FurtherReading = ({ readings, sources }: FurtherReadingProps): VNode => (
-  <ul class={`prose stack ${css.readings}`}>
+  <ul class={`prose stack ${styles.readings}`}>
     {readings.map(({ source: id, text }) => {
       const source = sources.find((each) => each.id === id);
       return (

@@ -2,7 +2,7 @@ import type { ConceptCard, QuestionSummary } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { QuestionBanner } from '#view/features/questions/question-banner.tsx';
-import css from './key-card.module.css';
+import styles from './key-card.module.css';
 
 interface KeyCardProps {
   readonly concept: ConceptCard;
@@ -23,8 +23,8 @@ const parts = [
 export function KeyCard({ concept, questions, heading: Heading, isEnding }: KeyCardProps) {
   const { name, meaning, drawing, summary } = concept;
   return (
-    <article class={css.card} data-ending={isEnding}>
-      <div class={css.words}>
+    <article class={styles.card} data-ending={isEnding}>
+      <div class={styles.words}>
         <div>
           <Heading tabIndex={-1}>{name}</Heading>
           {isEnding ? <p class="quiet">Key concept</p> : <Prose as="p" class="quiet" text={meaning} />}
@@ -44,7 +44,7 @@ export function KeyCard({ concept, questions, heading: Heading, isEnding }: KeyC
         ))}
       </div>
       {drawing && (
-        <div class={css.picture} data-diagram={isEnding ? undefined : 'picture'}>
+        <div class={styles.picture} data-diagram={isEnding ? undefined : 'picture'}>
           <DrawingView drawing={drawing} />
         </div>
       )}

@@ -6,7 +6,7 @@ import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
 import { SeenOn } from './prose-block.tsx';
-import css from './told-step.module.css';
+import styles from './told-step.module.css';
 
 interface ToldStepProps {
   readonly steps: readonly Step[];
@@ -22,7 +22,7 @@ export function ToldStep({ steps, step, records, isNamed = true }: ToldStepProps
   const { answer, points, diagram } = ask ? rulesOf(ask).told(ask) : {};
   const opening = openingPicture(steps, step);
   return (
-    <div class={css.told} id={isNamed ? id : undefined}>
+    <div class={styles.told} id={isNamed ? id : undefined}>
       <p class="read">
         {text && <Prose text={`${text} `} />}
         {ask && <Prose as="strong" text={ask.prompt} />}

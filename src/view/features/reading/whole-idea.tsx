@@ -3,7 +3,7 @@ import type { Lesson } from '#content/lessons/lesson.ts';
 import { pointsBesideCard } from '#content/lessons/summary.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
-import css from './whole-idea.module.css';
+import styles from './whole-idea.module.css';
 
 interface WholeIdeaProps {
   readonly section: Lesson;
@@ -33,27 +33,27 @@ export function WholeIdea({
   if (!summary) return null;
   const points = isOnCard ? pointsBesideCard(summary) : summary.points;
   return (
-    <div class={css.frame} id={id}>
-      <div class={css.idea} data-on-card={isOnCard || undefined}>
+    <div class={styles.frame} id={id}>
+      <div class={styles.idea} data-on-card={isOnCard || undefined}>
         {card && (
-          <div class={`stack ${css.picture}`} data-diagram="card">
+          <div class={`stack ${styles.picture}`} data-diagram="card">
             {card}
           </div>
         )}
         {!isOnCard && (
-          <Heading class={css.takeaway}>
+          <Heading class={styles.takeaway}>
             <Prose text={takeaway} />
           </Heading>
         )}
         {!card && (
-          <div class={css.picture} data-diagram={below ? 'picture' : undefined}>
+          <div class={styles.picture} data-diagram={below ? 'picture' : undefined}>
             <PictureView picture={summary.picture} />
           </div>
         )}
-        <div class={`stack loose ${css.words}`}>
+        <div class={`stack loose ${styles.words}`}>
           {children}
           {points.length > 0 && (
-            <ol class={css.points}>
+            <ol class={styles.points}>
               {points.map((point) => (
                 <li key={point}>
                   <Prose as="p" text={point} />

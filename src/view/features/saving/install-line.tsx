@@ -11,7 +11,7 @@ import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { type InstallProps, InstallSteps, useIsAtRisk } from './install-steps.tsx';
-import css from './install.module.css';
+import styles from './install.module.css';
 
 /** Says whether the app is ready for offline use, and offers to install it, until the learner dismisses it on this device. */
 export function InstallLine({ hasProgress }: InstallProps): VNode | null {
@@ -36,16 +36,16 @@ export function InstallLine({ hasProgress }: InstallProps): VNode | null {
   return (
     <>
       <div
-        class={css.line}
+        class={styles.line}
         ref={line}
         role="group"
         aria-label="Installing"
         data-install-line={isAtRisk ? 'warning' : 'offer'}
         data-print="no"
       >
-        <div class={`quiet ${css.words}`}>
+        <div class={`quiet ${styles.words}`}>
           <Readiness />
-          {isAtRisk && <p class={css.warning}>This browser deletes progress after seven days without a visit.</p>}
+          {isAtRisk && <p class={styles.warning}>This browser deletes progress after seven days without a visit.</p>}
         </div>
         <Button variant="quiet" onClick={install}>
           {device.install.value === 'needsHttps' ? 'See why' : 'Install'}
@@ -95,7 +95,7 @@ function Readiness(): VNode {
   useEffect(() => watchOfflineReadiness(setReported), []);
   const readiness = reported === 'no-worker' && offlineError.value ? 'unsupported' : reported;
   return (
-    <p class={css.readiness}>
+    <p class={styles.readiness}>
       {readiness && readinessWords[readiness]}
       {readiness === 'ready' && <Icon name="check" />}
     </p>

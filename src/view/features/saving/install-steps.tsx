@@ -9,7 +9,7 @@ import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
 import { siteOrigin } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import css from './install.module.css';
+import styles from './install.module.css';
 
 export interface InstallProps {
   /** Whether the learner has anything to take along into the installed app. */
@@ -88,11 +88,11 @@ function AppleSteps({ browser, hasProgress }: InstallProps & { readonly browser:
         {launcher}. That app starts empty, so{' '}
         {hasProgress ? 'bring your progress with you.' : 'install it before you start.'}
       </p>
-      <ol class={css.steps}>
+      <ol class={styles.steps}>
         {hasProgress && (
           <li>
             Save your progress as a file.
-            <div class={`stack ${css.backup}`}>
+            <div class={`stack ${styles.backup}`}>
               <Button isOff={backup.state.value.isBusy} onClick={() => void backup.save()}>
                 Save a backup
               </Button>

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import css from './length-notice.module.css';
+import styles from './length-notice.module.css';
 import { tooLongWords } from './text-length.ts';
 
 /** Stands below a field and says when its text is too long. `maxLength` would silently cut off what is pasted. */
@@ -16,7 +16,7 @@ export function LengthNotice({ text, limit }: { readonly text: string; readonly 
   }, [words === null]);
   if (words === null) return null;
   return (
-    <div ref={box} class={css.notice}>
+    <div ref={box} class={styles.notice}>
       <Notice tone="bad">
         <p>{words}</p>
       </Notice>

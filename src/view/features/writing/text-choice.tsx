@@ -24,7 +24,7 @@ import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import css from './text-choice.module.css';
+import styles from './text-choice.module.css';
 import { tooLongWords } from './text-length.ts';
 
 interface TextChoiceProps {
@@ -71,7 +71,7 @@ export function TextChoice({ kind, row, labels }: TextChoiceProps) {
     void settle(choiceOf(row, { [field]: text }), text === '' ? 'It’s empty now.' : `Kept: ${inWords(field, text)}`);
 
   return (
-    <div class={`stack loose ${css.choice}`} ref={box}>
+    <div class={`stack loose ${styles.choice}`} ref={box}>
       <StorageNotice error={error} onRetry={() => void queue.flush()} />
       {isDeletionDisputed(row) && (
         <div class="stack">
@@ -116,7 +116,7 @@ function Rivals({ label, rivals, card, inWords, canJoin, onKeep }: RivalsProps) 
   const joined = texts.reverse().join('\n\n');
   const shown = (rival: TextVersion): ComponentChildren => {
     const typed = (
-      <p class={css.text} dir="auto" translate={false}>
+      <p class={styles.text} dir="auto" translate={false}>
         {inWords(rival.text) || <em>Empty</em>}
       </p>
     );
@@ -134,7 +134,7 @@ function Rivals({ label, rivals, card, inWords, canJoin, onKeep }: RivalsProps) 
         <strong>{label}</strong> was changed in more than one place. Which version do you want to keep?
       </p>
       {rivals.map((rival, index) => (
-        <div key={rival.version} class={`stack ${css.version}`}>
+        <div key={rival.version} class={`stack ${styles.version}`}>
           <p class="quiet">
             Version {index + 1},{' '}
             {new Date(rival.at).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })}

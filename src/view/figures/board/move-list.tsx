@@ -8,7 +8,7 @@ import { classNames } from '#view/ui/styles/class-names.ts';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import css from './move-list.module.css';
+import styles from './move-list.module.css';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 
 interface MoveListProps {
@@ -25,7 +25,15 @@ export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
   const firstKey = useFocusInPlace(list, moves);
   useShortcuts(digitKeys(moves, ({ index }) => onMove(index)));
   return (
-    <div class={css.list} ref={list} role="group" aria-label="Possible moves" tabIndex={-1} data-moves onKeyDown={walk}>
+    <div
+      class={styles.list}
+      ref={list}
+      role="group"
+      aria-label="Possible moves"
+      tabIndex={-1}
+      data-moves
+      onKeyDown={walk}
+    >
       <ul>
         {/* If the last move has left no button, the focus stays on the sentence that says so. */}
         {moves.length === 0 && (
@@ -35,10 +43,10 @@ export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
         )}
         {moves.map(({ index, sentence }, position) => (
           <li key={firstKey + position}>
-            <button type="button" class={css.move} data-move={index} onClick={() => onMove(index)}>
+            <button type="button" class={styles.move} data-move={index} onClick={() => onMove(index)}>
               {sentence}
               {position < KEYS && shortcutsEnabled.value && (
-                <kbd class={classNames('key', css.key)} aria-hidden="true">
+                <kbd class={classNames('key', styles.key)} aria-hidden="true">
                   {position + 1}
                 </kbd>
               )}
@@ -47,7 +55,7 @@ export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
         ))}
         {forbidden.map(({ handle, rule }) => (
           <li key={JSON.stringify(handle)}>
-            <button type="button" class={css.move} aria-disabled="true">
+            <button type="button" class={styles.move} aria-disabled="true">
               Not allowed{'verb' in handle && `: ${handle.verb}`}. {rule}
             </button>
           </li>

@@ -23,7 +23,8 @@ export interface Tag {
 export type Hidden = readonly string[] | { readonly allBut: readonly string[] };
 
 /** Among the names of facts, these stand for the roles of the servers and for the clocks. */
-export const [ROLE, CLOCK] = ['role', 'clock'];
+export const ROLE = 'role';
+export const CLOCK = 'clock';
 
 /** The names by which the facts of a node can be shown or hidden. */
 export const factNames = ({ clock, summary: { facts = [], row } }: BoardNode): readonly string[] => [

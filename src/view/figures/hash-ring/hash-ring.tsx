@@ -3,7 +3,7 @@ import { counted } from '#base/counted.ts';
 import type { HashRingBlock } from '#content/figures/hash-ring.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import css from './hash-ring.module.css';
+import styles from './hash-ring.module.css';
 import { allServers, MANY_POINTS, type Rule, type Server } from './placement.ts';
 import { RingPicture } from './ring-picture.tsx';
 import { changeWords, placeKeys, startingRing, toggleServer, type PlacedKey, type RingState } from './ring-state.ts';
@@ -32,7 +32,7 @@ export function HashRing({ block }: { readonly block: HashRingBlock }) {
   };
   const toggle = (server: Server) => show(toggleServer(state, server));
   return (
-    <figure class={css.figure} aria-label={block.title}>
+    <figure class={styles.figure} aria-label={block.title}>
       <figcaption>
         <b>{block.title}</b>
         <span class="quiet">{ruleWords[state.rule].meaning}</span>
@@ -44,8 +44,8 @@ export function HashRing({ block }: { readonly block: HashRingBlock }) {
         meaning={`A ring of keys. ${shareWords(state, keys)}`}
         onToggle={toggle}
       />
-      <p class={css.result}>{changeWords(state, keys)}</p>
-      <div class={css.servers} role="group" aria-label="Servers">
+      <p class={styles.result}>{changeWords(state, keys)}</p>
+      <div class={styles.servers} role="group" aria-label="Servers">
         {allServers.map((server) => {
           const isIn = state.servers.includes(server);
           return (
@@ -63,7 +63,7 @@ export function HashRing({ block }: { readonly block: HashRingBlock }) {
           );
         })}
       </div>
-      <div class={css.rules} role="group" aria-label="Rule">
+      <div class={styles.rules} role="group" aria-label="Rule">
         {rules.map((rule) => (
           <Button key={rule} isPressed={rule === state.rule} onClick={() => show({ ...state, rule })}>
             {ruleWords[rule].name}

@@ -1,6 +1,6 @@
 import type { Point } from '#content/figures/drawing.ts';
 import { canvas } from '#view/ui/drawing/canvas.ts';
-import css from './hash-ring.module.css';
+import styles from './hash-ring.module.css';
 import { allServers, KEY_COUNT, pointsOf, turnOf, type Server, type ServerPoint } from './placement.ts';
 import type { PlacedKey, RingState } from './ring-state.ts';
 
@@ -24,15 +24,15 @@ export function RingPicture({ serverPrefix, state, keys, meaning, onToggle }: Ri
   const places = placesOf(keys);
   const movedCount = keys.filter(({ movedFrom }) => movedFrom).length;
   return (
-    <svg class={`${canvas} ${css.picture}`} viewBox="-144 -144 288 288" role="img" aria-label={meaning}>
-      <circle class={css.track} r={RING_RADIUS} />
+    <svg class={`${canvas} ${styles.picture}`} viewBox="-144 -144 288 288" role="img" aria-label={meaning}>
+      <circle class={styles.track} r={RING_RADIUS} />
       {points.map((point, index) => (
         <Arc key={point.hash} from={points.at(index - 1) as ServerPoint} to={point} />
       ))}
       {keys.map(({ hash, owner, movedFrom }, index) => (
         <g
           key={hash}
-          class={css.key}
+          class={styles.key}
           data-server={owner}
           data-moved={changed && movedFrom !== undefined}
           transform={`translate(${places[index]?.join(' ')})`}
@@ -45,21 +45,21 @@ export function RingPicture({ serverPrefix, state, keys, meaning, onToggle }: Ri
         pointsOf(serverPrefix, allServers, rule).map(({ server, hash }) => (
           <g
             key={server}
-            class={css.server}
+            class={styles.server}
             data-server={server}
             data-absent={!servers.includes(server)}
             transform={`translate(${pointAt(turnOf(hash), RING_RADIUS).join(' ')})`}
             onClick={() => onToggle(server)}
           >
-            <circle class={css.target} r="24" />
+            <circle class={styles.target} r="24" />
             <circle r="14" />
             <text>{server}</text>
           </g>
         ))}
-      <text class={css.count} y="-8">
+      <text class={styles.count} y="-8">
         {changed ? movedCount : KEY_COUNT}
       </text>
-      <text class={css.unit} y="19">
+      <text class={styles.unit} y="19">
         {changed ? `of ${KEY_COUNT} moved` : 'keys'}
       </text>
     </svg>
@@ -72,7 +72,7 @@ function Arc({ from, to }: { readonly from: ServerPoint; readonly to: ServerPoin
   const length = (turnOf(to.hash) - start + 1) % 1 || 1;
   const halves = [0.5, 1].map((share) => pointAt(start + share * length, RING_RADIUS).join(' '));
   const path = halves.map((end) => `A${RING_RADIUS} ${RING_RADIUS} 0 0 1 ${end}`).join('');
-  return <path class={css.arc} data-server={to.server} d={`M${pointAt(start, RING_RADIUS).join(' ')}${path}`} />;
+  return <path class={styles.arc} data-server={to.server} d={`M${pointAt(start, RING_RADIUS).join(' ')}${path}`} />;
 }
 
 const pointAt = (turn: number, radius: number): Point => [

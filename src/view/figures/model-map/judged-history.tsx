@@ -4,7 +4,7 @@ import type { Model } from '#content/reference/models.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { TryList } from '#view/ui/answers/try-list.tsx';
 import { modelNames, runOfHistory } from './model-history.ts';
-import css from './model-map.module.css';
+import styles from './model-map.module.css';
 import { Prose } from '../prose.tsx';
 import { DiagramWithText } from '#view/figures/player/diagram-with-text.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
@@ -40,11 +40,11 @@ export function JudgedHistory(props: JudgedHistoryProps) {
     isRight: says === answer ? says !== owner.history.forbiddenBy.includes(model.id) : undefined,
   }));
   return (
-    <div class={css.history}>
-      <h3 class={css.title} ref={heading} tabIndex={-1}>
+    <div class={styles.history}>
+      <h3 class={styles.title} ref={heading} tabIndex={-1}>
         {title}
       </h3>
-      <p class={css.note}>Clients are columns, and at first each register holds 0.</p>
+      <p class={styles.note}>Clients are columns, and at first each register holds 0.</p>
       <DiagramWithText run={run} title={title} isOpen={isAsked} isInText>
         {(textSwitch) => <Button variant="quiet" {...textSwitch} />}
       </DiagramWithText>
@@ -75,7 +75,7 @@ function Outcome({ models, model, owner, position, answer, onAnother }: OutcomeP
   const allowing = models.filter((each) => !forbidding.includes(each));
   return (
     <>
-      <p class={css.verdict} ref={verdict} tabIndex={-1}>
+      <p class={styles.verdict} ref={verdict} tabIndex={-1}>
         {answer === isAllowed ? 'Correct' : 'Not quite'}: {model.name} {isAllowed ? 'allows' : 'forbids'} it.
       </p>
       <p class="read">
@@ -83,7 +83,7 @@ function Outcome({ models, model, owner, position, answer, onAnother }: OutcomeP
           `${owner.name} allows it, and next above it ${modelNames(stronger)} ${stronger.length > 1 ? 'forbid' : 'forbids'} it. `}
         <Prose text={owner.history.why} />
       </p>
-      <p class={css.note}>
+      <p class={styles.note}>
         Allowed by {modelNames(allowing)}. {forbidding.length > 0 && `Forbidden by ${modelNames(forbidding)}. `}The map
         shows it too.
       </p>

@@ -9,7 +9,7 @@ import type { Model, ModelsBlock } from '#content/reference/models.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { judgedBy, modelNames } from './model-history.ts';
 import { JudgedHistory } from './judged-history.tsx';
-import css from './model-map.module.css';
+import styles from './model-map.module.css';
 import { OrderOfModels } from './order-of-models.tsx';
 import { Prose } from '../prose.tsx';
 
@@ -34,8 +34,8 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
     announce(`${model.name}. ${plainText(model.meaning)}`);
   };
   return (
-    <figure class={css.figure} aria-labelledby={titleId}>
-      <figcaption id={titleId} class={css.title}>
+    <figure class={styles.figure} aria-labelledby={titleId}>
+      <figcaption id={titleId} class={styles.title}>
         {title}
       </figcaption>
       <OrderOfModels
@@ -60,7 +60,7 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
           />
         </>
       ) : (
-        <p class={css.note}>
+        <p class={styles.note}>
           A line leads down from a model to what it implies. Choose one to see its promise, and a history to judge by
           it.
         </p>
@@ -77,12 +77,12 @@ function About({ models, model }: { readonly models: readonly Model[]; readonly 
   const stronger = strongerThan(models, model.id);
   const through = further.length > 0 && `, and through ${direct.length > 1 ? 'them' : 'it'} ${modelNames(further)}`;
   return (
-    <div class={css.about}>
-      <h2 class={css.name}>{model.name}</h2>
+    <div class={styles.about}>
+      <h2 class={styles.name}>{model.name}</h2>
       <p class="read">
         <Prose text={`${model.meaning} ${model.sources.map((id) => `[@${id}]`).join(' ')}`} />
       </p>
-      <p class={css.note}>
+      <p class={styles.note}>
         {direct.length > 0 ? (
           <>
             Implies {modelNames(direct)}

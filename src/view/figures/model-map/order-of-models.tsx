@@ -3,7 +3,7 @@ import type { Model } from '#content/reference/models.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { modelNames } from './model-history.ts';
-import css from './model-map.module.css';
+import styles from './model-map.module.css';
 
 type Layers = readonly (readonly Model[])[];
 
@@ -24,17 +24,17 @@ export function OrderOfModels({ models, chosen, told, onChoose }: OrderOfModelsP
   const implied = chosen ? allImplied(models, chosen.id) : new Set<string>();
   const isInCone = (id: string) => id === chosen?.id || implied.has(id);
   return (
-    <div class={css.map} onKeyDown={(event) => walk(event, models, layers)}>
+    <div class={styles.map} onKeyDown={(event) => walk(event, models, layers)}>
       <Lines models={models} layers={layers} isInCone={isInCone} />
       {layers.map((layer) => (
-        <ul key={layer[0]?.id} class={css.layer}>
+        <ul key={layer[0]?.id} class={styles.layer}>
           {layer.map((model) => (
             <li key={model.id}>
               <button
                 type="button"
                 data-print="yes"
                 data-model={model.id}
-                class={classNames(css.model, implied.has(model.id) && css.implied)}
+                class={classNames(styles.model, implied.has(model.id) && styles.implied)}
                 aria-pressed={model.id === chosen?.id}
                 onClick={() => onChoose(model)}
               >
@@ -79,7 +79,7 @@ function neighboursOf(models: readonly Model[], model: Model): string {
 
 function Verdict({ isAllowed }: { readonly isAllowed: boolean }) {
   return (
-    <span class={classNames(css.mark, isAllowed ? css.allows : css.forbids)}>
+    <span class={classNames(styles.mark, isAllowed ? styles.allows : styles.forbids)}>
       <Icon name={isAllowed ? 'check' : 'cross'} />
       <span class="hidden-text">{isAllowed ? '; allows the history' : '; forbids the history'}</span>
     </span>
@@ -102,11 +102,11 @@ function Lines({ models, layers, isInCone }: LinesProps) {
   };
   const lines = models.flatMap(({ id, implies }) => implies.map((below) => ({ from: id, to: below })));
   return (
-    <svg class={css.lines} viewBox={`0 0 100 ${layers.length}`} preserveAspectRatio="none" aria-hidden="true">
+    <svg class={styles.lines} viewBox={`0 0 100 ${layers.length}`} preserveAspectRatio="none" aria-hidden="true">
       {lines.map(({ from, to }) => (
         <path
           key={`${from} ${to}`}
-          class={classNames(css.line, isInCone(from) && css.lineOfCone)}
+          class={classNames(styles.line, isInCone(from) && styles.lineOfCone)}
           d={`M${pointOf(from)}L${pointOf(to)}`}
           vector-effect="non-scaling-stroke"
         />

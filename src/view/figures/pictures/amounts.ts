@@ -66,7 +66,8 @@ export function layOutBars(picture: Bars, { states, width, targets }: Setting<Ba
     sketch.areas.set(bar.id, { at: [width / 2, y], size: [width + 2, REACH - 4] });
   }
   for (const [index, { id, label, value }] of (picture.limits ?? []).entries()) {
-    const [words, x] = [`${label}: ${amountWords(value, picture.unit)}`, left + lengthOf(value)];
+    const words = `${label}: ${amountWords(value, picture.unit)}`;
+    const x = left + lengthOf(value);
     write(sketch, [words], [onCanvas(x, widthOf(words), width), EDGE + index * LINE]);
     sketch.wires.push({ from: [x, top + 2], to: [x, bottom], state: 'dashed', tone: 'strong' });
     sketch.areas.set(id, { at: [x, (top + bottom) / 2], size: [16, bottom - top] });

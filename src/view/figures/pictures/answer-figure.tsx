@@ -3,7 +3,7 @@ import type { AnswerFigure } from '#content/questions/card.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { afterLayout } from '#view/ui/layout/after-layout.ts';
 import { PictureView } from './picture-view.tsx';
-import css from './scene.module.css';
+import styles from './scene.module.css';
 
 interface DrawnAnswerProps {
   readonly figure: AnswerFigure;
@@ -17,9 +17,9 @@ export function DrawnAnswer({ figure, scrolls }: DrawnAnswerProps) {
   // A picture only has its final height once it has measured its room and drawn itself again.
   useLayoutEffect(() => (scrolls ? afterLayout(() => clearOfFoot(box.current)) : undefined), []);
   return (
-    <div ref={box} class={css.answer}>
+    <div ref={box} class={styles.answer}>
       {figure.kind === 'drawing' ? (
-        <div class={css.picture}>
+        <div class={styles.picture}>
           <DrawingView drawing={figure.drawing} />
         </div>
       ) : (

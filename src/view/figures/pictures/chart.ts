@@ -35,7 +35,8 @@ interface Plot {
 export function layOutChart(picture: Chart, { states, width }: Setting<Chart>): Drawn {
   const rows = states.flatMap(({ series }) => series.map(({ values }) => values));
   const end = scaleEnd(states, rows.flat());
-  const [left, right] = [EDGE + widthOf(amountWords(end, picture.unit)) + 5, width - EDGE];
+  const left = EDGE + widthOf(amountWords(end, picture.unit)) + 5;
+  const right = width - EDGE;
   const pitch = (right - left) / most(rows.map(({ length }) => length));
   const hasLines = states.some(({ series }) => series.some(({ isLine }) => isLine));
   const top = EDGE + most(states.map((state) => keysOf(state).length)) * LINE + (hasLines ? LINE : 0) + 8;
@@ -66,7 +67,8 @@ function drawFoot(sketch: Sketch, { across = [], spans = [] }: Chart, { left, ri
     if (words) write(sketch, [words], [left + widthOf(words) / 2 + share * room, base + 3]);
   }
   for (const { id, label, from, to } of spans) {
-    const [x, length] = [left + (from - 1) * pitch, (to - from + 1) * pitch];
+    const x = left + (from - 1) * pitch;
+    const length = (to - from + 1) * pitch;
     sketch.bars.push({ at: [x, top], size: [length, PLOT], tone: 'frame' });
     write(sketch, [label], [onCanvas(x + length / 2, widthOf(label), right + EDGE), base + 3]);
     sketch.areas.set(id, { at: [x + length / 2, base - PLOT / 2], size: [length, PLOT + 6] });
@@ -76,7 +78,8 @@ function drawFoot(sketch: Sketch, { across = [], spans = [] }: Chart, { left, ri
 function drawSeries(sketch: Sketch, picture: Chart, { left, base, pitch, yOf }: Plot): void {
   for (const { id, values, isLine, tone } of picture.series) {
     for (const [index, value] of values.entries()) {
-      const [x, y] = [left + (index + 0.5) * pitch, yOf(value)];
+      const x = left + (index + 0.5) * pitch;
+      const y = yOf(value);
       const before = values[index - 1];
       if (isLine && before !== undefined) sketch.wires.push({ from: [x - pitch, yOf(before)], to: [x, y], tone });
       if (!isLine && value > 0) {

@@ -44,7 +44,8 @@ export function linksOf(picture: Network, states: readonly Network[], places: Re
     return node ? halfOfServer(node) : [0, 0];
   };
   return wiresOf(picture).flatMap((wire) => {
-    const [from, to] = [places.get(wire.from), places.get(wire.to)];
+    const from = places.get(wire.from);
+    const to = places.get(wire.to);
     if (!from || !to) return [];
     const beside = (state: Network) =>
       wiresOf(state).filter((other) => [other.from, other.to].every((end) => end === wire.from || end === wire.to));
@@ -78,9 +79,11 @@ export function roomOfLink(link: Link): Point {
 /** Where an arrow from `from` ends, just outside the ring around a node that can be tapped. */
 function beforeRing(from: Point, to: Point, [across, down]: Point): Point {
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
-  const [x, y] = [Math.abs(to[0] - from[0]) / length, Math.abs(to[1] - from[1]) / length];
+  const x = Math.abs(to[0] - from[0]) / length;
+  const y = Math.abs(to[1] - from[1]) / length;
   // The ring has a straight part between two half circles.
-  const [straight, radius] = [across - down, down + RING + 3];
+  const straight = across - down;
+  const radius = down + RING + 3;
   const distance =
     radius * x <= straight * y ? radius / y : straight * x + Math.sqrt(radius ** 2 - (straight * y) ** 2);
   return pointAlong(to, from, Math.min(1, distance / length));
@@ -94,16 +97,19 @@ export function drawWire(
 ): void {
   const { wire, ends, side } = link;
   const { id, label, state, hasArrow, tone } = wire;
-  const [start, end] = [centreOf(link.from), centreOf(link.to)];
+  const start = centreOf(link.from);
+  const end = centreOf(link.to);
   const isLevel = link.from.row === link.to.row;
-  const [across, down] = [end[0] - start[0], end[1] - start[1]];
+  const across = end[0] - start[0];
+  const down = end[1] - start[1];
   // The first of two wires runs above the second, or to the left of it.
   const step = (side * APART * (isLevel ? Math.sign(across) : -Math.sign(down))) / Math.hypot(across, down);
   const shifted = ([x, y]: Point): [number, number] => [x - down * step, y + across * step];
   const from = shifted(edgeOf(end, start, [ends[0][0] - 4, ends[0][1] - 4]));
   const tipOf = targets.includes(wire.to) ? beforeRing : edgeOf;
   const to = shifted(hasArrow ? tipOf(start, end, ends[1]) : edgeOf(start, end, [ends[1][0] - 4, ends[1][1] - 4]));
-  const [x, y] = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];
+  const x = (from[0] + to[0]) / 2;
+  const y = (from[1] + to[1]) / 2;
   sketch.wires.push({ from, to, state, hasArrow, tone });
   const middle: Area = { at: [x, y], size: [26, 26] };
   sketch.areas.set(id, middle);
@@ -112,7 +118,8 @@ export function drawWire(
     const words = levelWords(link);
     const top = side > 0 ? start[1] + words.distance : start[1] - words.distance - words.lines.length * LINE;
     write(sketch, words.lines, [words.x, top], tone ?? 'strong');
-    const [upper, lower] = [Math.min(top - 2, y - 8), Math.max(top + words.lines.length * LINE + 2, y + 8)];
+    const upper = Math.min(top - 2, y - 8);
+    const lower = Math.max(top + words.lines.length * LINE + 2, y + 8);
     const withWords: Area = { at: [words.x, (upper + lower) / 2], size: [widthOf(...words.lines) + 12, lower - upper] };
     sketch.areas.set(id, { ...middle, withWords });
   } else if (side === 0 && state !== 'cut') {

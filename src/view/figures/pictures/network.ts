@@ -72,7 +72,8 @@ export function layOutNetwork(picture: Network, { states, width, targets }: Sett
       const half = Math.max(halfOfServer(node)[0], widthOf(...noteOf(node)) / 2) + ZONE_RIM;
       return [-half, half].map((side) => (places.get(node.id)?.x ?? 0) + side);
     });
-    const [first, last] = [rows[Math.min(...zone.nodes.map(rowOf))], rows[most(zone.nodes.map(rowOf))]];
+    const first = rows[Math.min(...zone.nodes.map(rowOf))];
+    const last = rows[most(zone.nodes.map(rowOf))];
     if (first && last) drawZone(sketch, zone, edges, [first.y - first.above, last.y + last.below]);
   }
   for (const link of linksOf(picture, states, places)) drawWire(sketch, link, centreOf, targets);
@@ -90,7 +91,8 @@ export function layOutNetwork(picture: Network, { states, width, targets }: Sett
 
 function writeNote(sketch: Sketch, { id, tone }: Server, lines: readonly string[], [x, top]: Point): void {
   write(sketch, lines, [x, top], tone);
-  const [area, height] = [sketch.areas.get(id), lines.length * LINE];
+  const area = sketch.areas.get(id);
+  const height = lines.length * LINE;
   if (area && height > 0) {
     sketch.areas.set(id, { ...area, note: { at: [x, top + height / 2], size: [widthOf(...lines), height] } });
   }

@@ -3,7 +3,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import type { StepPicture } from '#content/figures/picture.ts';
 import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { type Drawable, fittingWidthPx, isTable, layOut, type Table } from './lay-out.ts';
-import css from './scene.module.css';
+import styles from './scene.module.css';
 import { SceneCanvas } from './scene.tsx';
 import { linesOf, most, UNIT_PX } from './sketch.ts';
 import { TablePicture } from './table-picture.tsx';
@@ -31,7 +31,7 @@ export function PictureView({ picture, states: given, targets = NO_TARGETS }: Pi
     states.map((state) => linesOf(captionOf(state).label, room.widthPx / room.scale / UNIT_PX).length),
   );
   return (
-    <div class={css.picture} data-scene={picture.kind ?? 'pixels'}>
+    <div class={styles.picture} data-scene={picture.kind ?? 'pixels'}>
       <div ref={inside}>
         {isTable(picture) ? (
           <TablePicture picture={picture} states={states as readonly Table[]} {...{ targets, room }} />
@@ -39,7 +39,7 @@ export function PictureView({ picture, states: given, targets = NO_TARGETS }: Pi
           <DrawnPicture picture={picture} states={states as readonly Drawable[]} {...{ targets, room }} />
         )}
         {captionLines > 0 && (
-          <p class={css.caption} data-lines={captionLines} data-tone={tone}>
+          <p class={styles.caption} data-lines={captionLines} data-tone={tone}>
             {label}
           </p>
         )}

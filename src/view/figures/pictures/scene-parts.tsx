@@ -2,12 +2,12 @@
 import type { SceneBar, SceneChart, SceneLog, SceneNote } from '#content/figures/scene.ts';
 import { CELL_GAP, CELL_HEIGHT, CELL_WIDTH } from './cell-size.ts';
 import { PILL_LINE, pillSize } from './pill-size.ts';
-import css from './scene.module.css';
+import styles from './scene.module.css';
 
 export function Words({ at: [x, y], text, tone, align, isPill }: SceneNote) {
   if (!isPill) {
     return (
-      <text class={css.words} x={x} y={y} data-tone={tone} data-align={align}>
+      <text class={styles.words} x={x} y={y} data-tone={tone} data-align={align}>
         {text}
       </text>
     );
@@ -15,7 +15,7 @@ export function Words({ at: [x, y], text, tone, align, isPill }: SceneNote) {
   const [width, height] = pillSize(text);
   const middle = x + { start: width / 2, end: -width / 2, middle: 0 }[align ?? 'middle'];
   return (
-    <g class={css.pill} data-tone={tone}>
+    <g class={styles.pill} data-tone={tone}>
       <rect x={middle - width / 2} y={y - height / 2} width={width} height={height} rx={10} />
       {text.split('\n').map((line, index, { length }) => (
         <text key={index} x={middle} y={y + (index - (length - 1) / 2) * PILL_LINE}>
@@ -29,7 +29,7 @@ export function Words({ at: [x, y], text, tone, align, isPill }: SceneNote) {
 export function Bar({ at: [x, y], size: [width, height], label, tone, rim, hue }: SceneBar) {
   const isFrame = tone === 'frame';
   return (
-    <g class={css.bar} data-tone={tone} data-rim={rim} data-hue={hue}>
+    <g class={styles.bar} data-tone={tone} data-rim={rim} data-hue={hue}>
       <rect x={x} y={y} width={width} height={height} rx={Math.min(isFrame ? 12 : 5, width / 2, height / 2)} />
       {label && (
         <text x={x + width / 2} y={y + (isFrame ? 12 : height / 2)}>
@@ -47,7 +47,7 @@ export function Chart({ at: [left, base], width, heights, limit }: SceneChart) {
       {heights.map((height, index) => (
         <rect
           key={index}
-          class={css.column}
+          class={styles.column}
           data-over={height > (limit ?? Infinity)}
           x={left + pitch * (index + 0.17)}
           y={base - height}
@@ -57,7 +57,7 @@ export function Chart({ at: [left, base], width, heights, limit }: SceneChart) {
         />
       ))}
       {limit !== undefined && (
-        <path class={css.limit} transform={`translate(${left} ${base - limit})`} d={`M0 0h${width}`} />
+        <path class={styles.limit} transform={`translate(${left} ${base - limit})`} d={`M0 0h${width}`} />
       )}
     </g>
   );
@@ -69,7 +69,7 @@ export function Log({ at: [left, y], cellWidth = CELL_WIDTH, cells }: SceneLog) 
       {cells.map(({ text, state, hue }, index) => {
         const x = left + index * (cellWidth + CELL_GAP);
         return (
-          <g key={index} class={css.cell} data-cell={state} data-hue={hue}>
+          <g key={index} class={styles.cell} data-cell={state} data-hue={hue}>
             <rect x={x} y={y - CELL_HEIGHT / 2} width={cellWidth} height={CELL_HEIGHT} rx={6} />
             <text x={x + cellWidth / 2} y={y}>
               {text}

@@ -6,7 +6,7 @@ import { layWire, OnWire } from '#view/ui/drawing/drawing-view.tsx';
 import { Wire } from '#view/ui/drawing/wire.tsx';
 import type { Canvas } from './lay-out.ts';
 import { Bar, Chart, Log, Words } from './scene-parts.tsx';
-import css from './scene.module.css';
+import styles from './scene.module.css';
 
 interface SceneCanvasProps {
   readonly canvas: Canvas;
@@ -33,7 +33,7 @@ export function SceneCanvas({ canvas: { scene, width, height }, before, children
       const tone = 'tone' in part ? part.tone : undefined;
       return (
         shape && (
-          <g key={key} class={earlier.has(key) ? undefined : css.added} data-tone={tone}>
+          <g key={key} class={earlier.has(key) ? undefined : styles.added} data-tone={tone}>
             {shape}
           </g>
         )
@@ -42,7 +42,7 @@ export function SceneCanvas({ canvas: { scene, width, height }, before, children
     return <g>{drawn}</g>;
   };
   return (
-    <div class={css.scene}>
+    <div class={styles.scene}>
       <svg class={canvasClass} viewBox={viewBox} role="img" aria-label={meaning}>
         {layer('bars', (bar) => bar.tone === 'frame' && <Bar {...bar} />)}
         {layer('wires', (wire) => (

@@ -103,7 +103,8 @@ function ownHeight(event: Event, lanes: Lanes): number {
 /** `endY` is where a late message arrives, or where a cut ends. */
 function drawMessage(sketch: Sketch, event: Event, lanes: Lanes, top: number, endY: number | undefined): void {
   const { id, state, tone } = event;
-  const [fromX, toX] = [lanes.xOf(event.from), lanes.xOf(event.to)];
+  const fromX = lanes.xOf(event.from);
+  const toX = lanes.xOf(event.to);
   const words = wordsOf(event, lanes);
   const y = top + words.length * LINE + 4;
   const way = Math.sign(toX - fromX);

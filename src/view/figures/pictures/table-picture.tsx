@@ -7,7 +7,7 @@ import { ServerBadge } from './server-badge.tsx';
 import { sum } from './sketch.ts';
 import { labelOf, layOutTable, LETTERS_PX, type Row, serversOf, type TableLayout } from './table-layout.ts';
 import { cellWords, isCommitted, logWords, serverWords, toneOf } from './table-words.ts';
-import css from './table.module.css';
+import styles from './table.module.css';
 import { CellTarget, needsRoom, type ShownTarget } from './targets.tsx';
 import type { Room } from './use-room.ts';
 
@@ -39,7 +39,7 @@ export function TablePicture({ picture, states, targets, room }: TablePicturePro
   const measures = { '--row-width': `${room.widthPx}px`, ...(lettersPx < wantedPx && { fontSize: `${lettersPx}px` }) };
   return (
     <table
-      class={css.table}
+      class={styles.table}
       data-kind={picture.kind}
       {...(isLogs ? { role: 'none' } : { 'aria-label': picture.meaning })}
       // A prerendered page may have no style attribute, so the stylesheet has to do until the room is measured.
@@ -57,7 +57,7 @@ export function TablePicture({ picture, states, targets, room }: TablePicturePro
           row ? (
             <BodyRow key={slot} {...{ picture, layout, targetAt, row }} />
           ) : (
-            <tr key={slot} class={css.free} aria-hidden="true">
+            <tr key={slot} class={styles.free} aria-hidden="true">
               <td colSpan={layout.widthsPx.length} />
             </tr>
           ),
@@ -84,7 +84,7 @@ function Head({ picture, layout, targetAt }: PartProps) {
           column ? (
             <th key={index} scope="col" data-tone={column.tone}>
               <Heading of={column} isServer={serversOf(picture) === 'columns'} said={isLogs ? '' : undefined} />
-              {layout.hasColumnNotes && <span class={css.note}> {column.note}</span>}
+              {layout.hasColumnNotes && <span class={styles.note}> {column.note}</span>}
               <CellTarget target={targetAt(column.id)} />
             </th>
           ) : (
@@ -114,7 +114,7 @@ function BodyRow({ picture, layout, targetAt, row }: PartProps & { readonly row:
         </td>
       ))}
       {layout.hasNotes && (
-        <td class={css.note} data-tone={row.tone} aria-hidden={isLogs || undefined}>
+        <td class={styles.note} data-tone={row.tone} aria-hidden={isLogs || undefined}>
           {row.note}
         </td>
       )}
@@ -123,13 +123,14 @@ function BodyRow({ picture, layout, targetAt, row }: PartProps & { readonly row:
 }
 
 function CellWords({ row, index, said }: { readonly row: Row; readonly index: number; readonly said: string }) {
-  const [label, tone] = [labelOf(row.cells[index]), toneOf(row.cells[index])];
+  const label = labelOf(row.cells[index]);
+  const tone = toneOf(row.cells[index]);
   if (!tone && !label) return null;
   const isReworded = said !== label;
   return (
     <>
       <span
-        class={css.cell}
+        class={styles.cell}
         data-tone={tone}
         data-committed={isCommitted(row, index) || undefined}
         aria-hidden={isReworded || undefined}
@@ -154,7 +155,7 @@ function Heading({ of: server, isServer, said = isServer ? serverWords(server) :
   if (!isServer && !isReworded) return <>{label}</>;
   return (
     <>
-      <span class={isServer ? css.server : undefined} data-state={state} aria-hidden={isReworded || undefined}>
+      <span class={isServer ? styles.server : undefined} data-state={state} aria-hidden={isReworded || undefined}>
         {label}
         {isServer && hasCrown && <ServerBadge sign="crown" />}
         {isServer && state === 'down' && <ServerBadge sign="cross" />}

@@ -15,7 +15,8 @@ export const serverWords = ({ label, state, hasCrown }: Server): string =>
   joined(', ', [label, hasCrown && 'in charge', state === 'down' && 'down']);
 
 export function cellWords(row: Row, index: number): string {
-  const [label, tone] = [labelOf(row.cells[index]), toneOf(row.cells[index])];
+  const label = labelOf(row.cells[index]);
+  const tone = toneOf(row.cells[index]);
   return joined(' ', [label, label !== '' && isCommitted(row, index) && 'committed', tone && SPOKEN_TONES[tone]]);
 }
 

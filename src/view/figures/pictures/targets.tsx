@@ -1,7 +1,7 @@
 /** The things in a picture that can be tapped or have changed, each with an outline that says how it stands. */
 import type { Target } from '#content/lessons/step.ts';
 import type { Area } from './sketch.ts';
-import css from './targets.module.css';
+import styles from './targets.module.css';
 
 /** What stands in the badge of a target. */
 const SIGNS = {
@@ -38,14 +38,15 @@ export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
   // A round outline would look like a server, and would cut through the head of an arrow.
   if (look === 'changed') {
     return (
-      <g class={css.target} data-look={look} aria-hidden="true">
+      <g class={styles.target} data-look={look} aria-hidden="true">
         <rect x={x - width / 2 - 2} y={y - height / 2} width={width + 4} height={height} rx={4} />
       </g>
     );
   }
-  const [across, down] = [Math.max(reach, width), Math.max(reach, height)];
+  const across = Math.max(reach, width);
+  const down = Math.max(reach, height);
   return (
-    <g class={css.target} data-look={look} data-labelled={label !== undefined} transform={`translate(${x} ${y})`}>
+    <g class={styles.target} data-look={look} data-labelled={label !== undefined} transform={`translate(${x} ${y})`}>
       <g aria-hidden="true">
         <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={Math.min(height / 2, 23)} />
         {label && <text>{label}</text>}
@@ -53,7 +54,7 @@ export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
           <Badge look={look} />
         </g>
       </g>
-      {onTap && area.note && <path class={css.note} d={outlineOf(area.note, at)} onClick={onTap} />}
+      {onTap && area.note && <path class={styles.note} d={outlineOf(area.note, at)} onClick={onTap} />}
       {onTap && (
         <foreignObject x={-across / 2} y={-down / 2} width={across} height={down}>
           <TargetButton target={target} />
@@ -70,7 +71,7 @@ const outlineOf = ({ at: [x, y], size: [width, height] }: Area, [originX, origin
 export function CellTarget({ target, isOfRow }: { readonly target: ShownTarget | undefined; readonly isOfRow?: true }) {
   if (!target) return null;
   return (
-    <span class={`${css.target} ${css.inCell}`} data-look={target.look} data-of-row={isOfRow}>
+    <span class={`${styles.target} ${styles.inCell}`} data-look={target.look} data-of-row={isOfRow}>
       <svg viewBox="-7 -7 14 14" aria-hidden="true">
         <Badge look={target.look} />
       </svg>
@@ -87,7 +88,7 @@ function TargetButton({ target: { id, name, look, isPressed, onTap } }: { readon
 function Badge({ look }: { readonly look: Look }) {
   if (look === 'open' || look === 'unchosen' || look === 'changed') return null;
   return (
-    <g class={css.badge}>
+    <g class={styles.badge}>
       <circle r={7} />
       <path d={SIGNS[look]} />
     </g>

@@ -135,7 +135,8 @@ function writeAbove(sketch: Sketch, labels: readonly Label[], bottom: number): v
 }
 
 function drawSpan({ bars, areas }: Sketch, span: Span, y: number, axis: Axis): void {
-  const [left, right] = [axis.xOf(span.from), axis.xOf(span.to)];
+  const left = axis.xOf(span.from);
+  const right = axis.xOf(span.to);
   const size: [number, number] = [Math.max(2, right - left - 1), TRACK - 2];
   const tone = span.tone === 'strong' ? undefined : span.tone;
   bars.push({ at: [left, y - size[1] / 2], size, tone, label: fitsInside(span, axis) ? span.label : undefined });

@@ -3,7 +3,7 @@ import type { Run } from '#content/figures/figure.ts';
 import { plainText } from '#content/text/markup.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { DiagramWithText } from '#view/figures/player/diagram-with-text.tsx';
-import css from './history.module.css';
+import styles from './history.module.css';
 
 interface GrowingDiagramProps {
   readonly run: Run;
@@ -17,12 +17,12 @@ export function GrowingDiagram({ run, title }: GrowingDiagramProps) {
   const latest = useMemo(() => latestOf(run), [run]);
   if (run.events.length === 0) return <p class="quiet">Each move will be drawn here, from top to bottom.</p>;
   const chosenEvent = chosen === null ? undefined : run.events[chosen];
-  const caption = chosenEvent && <p class={css.says}>{plainText(chosenEvent.text)}</p>;
+  const caption = chosenEvent && <p class={styles.says}>{plainText(chosenEvent.text)}</p>;
   return (
-    <div class={css.diagram}>
+    <div class={styles.diagram}>
       <DiagramWithText run={run} title={title} selected={chosen ?? latest} onSelect={setChosen} caption={caption}>
         {(textSwitch) => (
-          <div class={css.under}>
+          <div class={styles.under}>
             <Button variant="quiet" {...textSwitch} />
           </div>
         )}

@@ -13,7 +13,8 @@ import type { World } from '#simulation/simulator/world.ts';
 export function lastMoveWords(game: Game, replay: Replay<unknown, unknown>): string {
   const step = replay.moves.at(-1);
   if (step === undefined) return '';
-  const [before, after] = [replay.states.at(-2), lastState(replay)];
+  const before = replay.states.at(-2);
+  const after = lastState(replay);
   const { decision, sentence, names } = wordsOf(game, before, step, after);
   if (decision !== undefined) return decision;
   const board = game.board(after);
@@ -36,7 +37,8 @@ function wordsOf({ picture, tell, say, names }: Game, before: unknown, step: unk
     return { decision: tell?.(before, step, after) ?? undefined, sentence: say(before, step), names };
   }
   const narrator = narratorOf(picture.config, picture.variant);
-  const [world, move] = [before as World<AnyProtocol>, step as Move<AnyProtocol>];
+  const world = before as World<AnyProtocol>;
+  const move = step as Move<AnyProtocol>;
   const told: MoveWords = {
     decision: narrator.decision(world, move)?.text,
     sentence: narrator.sentence(world, move),

@@ -1,7 +1,7 @@
 import { counted } from '#base/counted.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import css from './history.module.css';
+import styles from './history.module.css';
 import { sharedMoves, pathsBack, type Play, type MovePath } from '#simulation/puzzles/play.ts';
 
 interface OtherPathsProps {
@@ -18,7 +18,7 @@ export function OtherPaths({ play, onFollow }: OtherPathsProps) {
   if (paths.length === 0) return null;
   return (
     <Disclosure summary={`Other attempts (${paths.length})`}>
-      <ul class={css.paths}>
+      <ul class={styles.paths}>
         {paths.map((path) => (
           <li key={path.join('-')}>
             <Button onClick={() => onFollow(path)}>{pathWords(path, play)}</Button>

@@ -19,14 +19,16 @@ export function runOfGame(game: Game, { states, moves }: Replay<unknown, unknown
   assert(game.picture.kind === 'steps', 'only a game that is written by hand draws its own moves');
   const { draw } = game.picture;
   const events = moves.flatMap((step, index) => {
-    const [before, after] = [states[index], states[index + 1]];
+    const before = states[index];
+    const after = states[index + 1];
     const text = `${game.say(before, step)}.`;
     const drawn = draw(before, step, after);
     const sentAt = (index + 1) * UNITS_A_MOVE;
     // If a step also sends a message to this node, the change is drawn when the message arrives.
     const isAnEffect = (event: DrawnEvent): boolean =>
       event.kind === 'local' && drawn.some((cause) => cause.kind === 'message' && cause.to === event.node);
-    const [was, is] = [rowsOf(game, before), rowsOf(game, after)];
+    const was = rowsOf(game, before);
+    const is = rowsOf(game, after);
     return drawn.map((event): RunEvent => {
       const plain = eventOf(event, isAnEffect(event) ? sentAt + UNITS_A_MESSAGE : sentAt, text);
       if (event.kind !== 'local' || plain.kind !== 'local') return plain;

@@ -6,7 +6,7 @@ import { OptionList, type OptionListProps } from '#view/ui/answers/option-list.t
 import { RunDiagram } from './run-diagram.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Prose } from '../prose.tsx';
-import css from './hot-spot-question.module.css';
+import styles from './hot-spot-question.module.css';
 
 interface SpotsProps {
   readonly spots: ItemOf<'hot-spot'>['spots'];
@@ -31,11 +31,11 @@ export function HotSpotRun(props: HotSpotRunProps) {
     announce(`Chosen: ${plainText(spots.find((spot) => spot.id === id)?.text ?? '')}`);
   };
   return (
-    <div class={css.question}>
+    <div class={styles.question}>
       <RunDiagram run={run} title={title} choice={{ spots, chosen, right: rightSpots(props), onChoose: point }} />
       <Disclosure summary="Steps as text">
         {/* The steps have no numbers, which would be mistaken for those of the places. */}
-        <ul class={`box lines ${css.steps}`} aria-label="Steps as text">
+        <ul class={`box lines ${styles.steps}`} aria-label="Steps as text">
           {run.events.map(({ text }, index) => (
             <li key={index}>{plainText(text)}</li>
           ))}
@@ -49,15 +49,15 @@ export function HotSpotRun(props: HotSpotRunProps) {
 export function HotSpotList(props: SpotsProps & Pick<OptionListProps, 'legend' | 'labelledBy' | 'hasKeys'>) {
   const { spots, chosen, onChoose, isAnswered, ...group } = props;
   return (
-    <div class={classNames(css.question, !isAnswered && css.open)}>
+    <div class={classNames(styles.question, !isAnswered && styles.open)}>
       <OptionList
         {...group}
         options={spots.map((spot, index) => ({
           id: spot.id,
           text: (
             <>
-              <b class={css.number}>{index + 1}</b>{' '}
-              <span class={css.place}>
+              <b class={styles.number}>{index + 1}</b>{' '}
+              <span class={styles.place}>
                 <Prose text={spot.text} />
               </span>
             </>
@@ -69,7 +69,7 @@ export function HotSpotList(props: SpotsProps & Pick<OptionListProps, 'legend' |
         right={rightSpots(props)}
       />
       {!isAnswered && (
-        <div class={css.chosen} aria-hidden="true">
+        <div class={styles.chosen} aria-hidden="true">
           <p class="quiet" data-shown={chosen === null}>
             Tap a number here or in the diagram.
           </p>

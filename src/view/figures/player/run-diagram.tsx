@@ -10,7 +10,7 @@ import { playbackOf } from '#view/figures/timeline/playback.ts';
 import { StoryCanvas } from '#view/figures/timeline/story-canvas.tsx';
 import { storyOfRun } from '#view/figures/timeline/story-of-run.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import css from './run-diagram.module.css';
+import styles from './run-diagram.module.css';
 import { areaOfEvent, EventTargets, Highlight, Spots, type SpotChoice } from './run-targets.tsx';
 import { useOverflow } from './use-overflow.ts';
 
@@ -50,7 +50,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
   useNamesInWindow(isInText ? null : frame);
   return (
     <div
-      class={classNames(scene.picture, css.frame, isInText && css.inText)}
+      class={classNames(scene.picture, styles.frame, isInText && styles.inText)}
       ref={frame}
       data-run
       data-crowded={isCrowded(story, width)}
@@ -64,7 +64,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
         ground={
           <>
             {area && <Highlight area={area} width={width} />}
-            <path class={css.lanes} d={layout.laneXs.map((x) => `M${x} 0V${height - 4}`).join('')} />
+            <path class={styles.lanes} d={layout.laneXs.map((x) => `M${x} 0V${height - 4}`).join('')} />
           </>
         }
       >
@@ -72,7 +72,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
         {choice && <Spots {...choice} layout={layout} />}
       </StoryCanvas>
       {isOpen && (
-        <p class={css.open} aria-hidden="true">
+        <p class={styles.open} aria-hidden="true">
           your prediction
         </p>
       )}

@@ -4,7 +4,7 @@ import type { Run } from '#content/figures/figure.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { DiagramWithText } from './diagram-with-text.tsx';
-import css from './run-figure.module.css';
+import styles from './run-figure.module.css';
 
 const loadRunDialog = async () => (await import('./run-dialog.tsx')).RunDialog;
 
@@ -23,11 +23,11 @@ export function RunFigure({ run, title, stopsAt, replaysFrom }: RunFigureProps):
   const isOpen = stopsAt !== undefined;
   return (
     <div>
-      <figure class={css.figure} aria-label={title}>
+      <figure class={styles.figure} aria-label={title}>
         <figcaption>{title}</figcaption>
         <DiagramWithText {...{ run, title, isOpen }} until={stopsAt ?? run.events.length} isInText>
           {(textSwitch) => (
-            <div class={css.actions}>
+            <div class={styles.actions}>
               {stopsAt !== 0 && <Button variant="quiet" {...textSwitch} />}
               {!isOpen && (
                 <Button variant="quiet" onClick={() => setReplaying(true)}>

@@ -5,7 +5,7 @@ import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { plainText } from '#content/text/markup.ts';
 import { RunView } from './run-view.tsx';
-import css from './run-replay.module.css';
+import styles from './run-replay.module.css';
 import { useRunPlayer } from './use-run-player.ts';
 
 export interface RunReplayProps {
@@ -34,13 +34,13 @@ export function RunReplay({ run, title, top, outcome }: RunReplayProps) {
     announce(`${plainText(run.events.at(-1)?.text ?? '')} ${end.current?.textContent}`);
   }, [player.hasEnded]);
   return (
-    <figure class={css.figure} aria-labelledby={titleId}>
-      <figcaption id={titleId} class={css.title}>
+    <figure class={styles.figure} aria-labelledby={titleId}>
+      <figcaption id={titleId} class={styles.title}>
         {title}
       </figcaption>
       <RunView run={run} title={title} player={player} isPlayable callerSaysEnd />
       {player.hasEnded && (
-        <div class={css.outcome} ref={end}>
+        <div class={styles.outcome} ref={end}>
           {outcome}
         </div>
       )}

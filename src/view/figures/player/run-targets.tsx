@@ -4,7 +4,7 @@ import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
 import type { Area } from '#view/figures/timeline/sheet.ts';
 import { SPOT_RADIUS } from '#view/figures/timeline/story-marks.ts';
 import type { Spot } from '#view/figures/timeline/story-of-run.ts';
-import css from './run-diagram.module.css';
+import styles from './run-diagram.module.css';
 
 export interface SpotChoice {
   readonly spots: readonly Spot[];
@@ -28,7 +28,7 @@ export function Highlight({
   const x = Math.max(0, left - 4);
   return (
     <rect
-      class={css.highlight}
+      class={styles.highlight}
       x={x}
       y={y - up - 2}
       width={Math.min(width, right + 4) - x}
@@ -46,7 +46,7 @@ interface EventTargetsProps {
 
 export function EventTargets({ layout, until, onSelect }: EventTargetsProps): VNode {
   return (
-    <g class={css.targets}>
+    <g class={styles.targets}>
       {[...layout.areas].map(
         ([{ move, kind }, { left, right, y, up, down }], key) =>
           move <= until &&
@@ -85,7 +85,7 @@ export function Spots({
         return (
           <g
             key={id}
-            class={css.spot}
+            class={styles.spot}
             data-spot={id}
             data-look={lookOf(id)}
             transform={`translate(${area.left + SPOT_RADIUS} ${area.y})`}

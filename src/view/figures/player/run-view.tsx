@@ -7,7 +7,7 @@ import { DiagramWithText } from './diagram-with-text.tsx';
 import { labLink } from './lab-link.ts';
 import { PlayerButtons } from './player-buttons.tsx';
 import { Prose } from '../prose.tsx';
-import css from './run-view.module.css';
+import styles from './run-view.module.css';
 import type { RunPlayer } from './use-run-player.ts';
 
 interface RunViewProps {
@@ -34,13 +34,13 @@ export function RunView({ run, title, player, isPlayable, callerSaysEnd = false 
   useSpoken(run, latest, player, callerSaysEnd);
   const currentEvent = current === null ? undefined : run.events[current];
   return (
-    <div class={css.view} data-playable={isPlayable} data-ended={player.hasEnded}>
+    <div class={styles.view} data-playable={isPlayable} data-ended={player.hasEnded}>
       <DiagramWithText
         {...{ run, title, until }}
         isOpen={!isPlayable}
         selected={current}
         onSelect={setChosen}
-        caption={currentEvent && <Prose as="p" class={css.says} text={currentEvent.text} />}
+        caption={currentEvent && <Prose as="p" class={styles.says} text={currentEvent.text} />}
       >
         {(textSwitch) => (
           <>
@@ -81,9 +81,9 @@ interface ControlsProps {
 
 function Controls({ player, length }: ControlsProps) {
   return (
-    <div class={css.controls}>
+    <div class={styles.controls}>
       <input
-        class={css.scrub}
+        class={styles.scrub}
         type="range"
         min={0}
         max={length}
@@ -93,7 +93,7 @@ function Controls({ player, length }: ControlsProps) {
         aria-valuetext={`Step ${player.until} of ${length}`}
         onInput={(event) => player.seek(Number(event.currentTarget.value))}
       />
-      <div class={css.buttons}>
+      <div class={styles.buttons}>
         <PlayerButtons player={player} />
       </div>
     </div>

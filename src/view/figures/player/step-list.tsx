@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import css from './step-list.module.css';
+import styles from './step-list.module.css';
 import { useOverflow } from './use-overflow.ts';
 
 interface StepListProps {
@@ -43,7 +43,12 @@ export function StepList(props: StepListProps) {
     lines[current] = <StepLine key={current} index={current} isCurrent {...{ step, onChoose }} />;
   }
   return (
-    <ol class={`box lines ${css.steps}`} aria-label={label} ref={list} tabIndex={scrolls && !onChoose ? 0 : undefined}>
+    <ol
+      class={`box lines ${styles.steps}`}
+      aria-label={label}
+      ref={list}
+      tabIndex={scrolls && !onChoose ? 0 : undefined}
+    >
       {lines}
     </ol>
   );
@@ -74,7 +79,7 @@ function StepLine({ step, index, isCurrent = false, onChoose }: StepLineProps) {
 function Numbered({ number, children }: { readonly number: number; readonly children: ComponentChildren }) {
   return (
     <>
-      <span class={css.number} aria-hidden="true">
+      <span class={styles.number} aria-hidden="true">
         {number}
       </span>
       <span>{children}</span>

@@ -7,7 +7,7 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { StepList } from '#view/figures/player/step-list.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { DEVICE_LIMIT, shownIn } from './figure-question.ts';
-import css from './proof-panel.module.css';
+import styles from './proof-panel.module.css';
 import { proofQuestion } from './proof-questions.ts';
 import { formattedCount, verdict } from './proof-words.ts';
 import { storedAnswer, type StoredAnswer } from './stored-answer.ts';
@@ -34,19 +34,19 @@ export function ProofPanel({ question }: ProofPanelProps) {
   const startButton = useRef<HTMLElement>(null);
   const isRunning = proof.kind === 'running';
   return (
-    <div class={css.proof} role="group" aria-label="Every order" aria-busy={isRunning}>
-      <p class={css.note}>
+    <div class={styles.proof} role="group" aria-label="Every order" aria-busy={isRunning}>
+      <p class={styles.note}>
         This was one order of events.{' '}
         {stored ? 'The solver checked the others ahead of time.' : 'Your device can try all of them.'}
       </p>
-      <div class={classNames('buttons', css.buttons)}>
+      <div class={classNames('buttons', styles.buttons)}>
         <Button isOff={isRunning} onClick={() => void start()} elementRef={startButton}>
           {proofQuestion(protocol)}
         </Button>
         {isRunning && <StopButton onClick={stop} next={startButton} />}
       </div>
       {isRunning && (
-        <p class={css.note}>
+        <p class={styles.note}>
           {proof.states === 0
             ? 'Searching.'
             : `Searching: ${formattedCount(proof.states, 'world')} so far, ${formattedCount(proof.depth, 'move')} deep.`}
@@ -89,7 +89,7 @@ interface OutcomeProps {
 function Outcome({ outcome, firings }: OutcomeProps) {
   return (
     <>
-      <p class={css.verdict}>{verdict(outcome)}</p>
+      <p class={styles.verdict}>{verdict(outcome)}</p>
       {outcome.kind === 'found' && (
         <Disclosure summary="How it happens">
           {outcome.missing !== undefined && <p>One rule is missing: {outcome.missing}</p>}

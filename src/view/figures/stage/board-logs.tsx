@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { huesOfTerms } from '#content/figures/term-hues.ts';
 import { ServerBadge } from '#view/figures/pictures/server-badge.tsx';
 import table from '#view/figures/pictures/table.module.css';
-import css from './board-logs.module.css';
+import styles from './board-logs.module.css';
 import { LogEntry } from './log-entry.tsx';
 import { NodeItem, type ShownPosition } from './node-item.tsx';
 import { logWords, roleWords } from './target-words.ts';
@@ -20,7 +20,7 @@ export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNo
   const hues = huesOfTerms(nodes.flatMap(({ summary }) => summary.row?.cells.flatMap(({ term }) => term ?? []) ?? []));
   return (
     <>
-      <ul class={css.logs} aria-label="Logs" data-kind="logs" data-logs>
+      <ul class={styles.logs} aria-label="Logs" data-kind="logs" data-logs>
         {nodes.map((node, self) => (
           <NodeItem key={self} {...position} self={self}>
             {actor !== undefined && (
@@ -38,7 +38,7 @@ export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNo
               {node.name}
               {node.summary.isInCharge && <ServerBadge sign="crown" />}
             </span>
-            <div class={css.entries}>
+            <div class={styles.entries}>
               {node.summary.row?.cells.map(({ term, mark }, index) => (
                 <span key={index} aria-hidden="true" data-mark={mark}>
                   <LogEntry hue={hues[`${term}`]} isFilled={mark === 'committed'}>
@@ -55,7 +55,7 @@ export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNo
           </NodeItem>
         ))}
       </ul>
-      <p class={css.legend}>Numbers are terms. Filled means declared committed.</p>
+      <p class={styles.legend}>Numbers are terms. Filled means declared committed.</p>
     </>
   );
 }

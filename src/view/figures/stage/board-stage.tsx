@@ -3,7 +3,7 @@ import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
 import type { BoardState, Handle } from '#simulation/simulator/board.ts';
 import { Wire } from '#view/ui/drawing/wire.tsx';
 import { bendOf, crownOf, isClear, type Seat } from './board-layout.ts';
-import css from './board.module.css';
+import styles from './board.module.css';
 import { Flight } from './flight.tsx';
 import { isCutBetween } from '#view/figures/board/message-words.ts';
 import { ChipTargets, Messages, Routes, type MessagesProps } from './messages.tsx';
@@ -64,12 +64,12 @@ export function BoardStage(props: BoardStageProps) {
         <Routes {...props} />
       </Stage>
       <div aria-hidden="true">
-        {open !== null && <div class={css.outside} onClick={() => toggle(null)} />}
+        {open !== null && <div class={styles.outside} onClick={() => toggle(null)} />}
         {state.nodes.map(({ name }, self) => (
           <button
             key={self}
             type="button"
-            class={css.node}
+            class={styles.node}
             style={styleOf(targetOf(placeOf(self)))}
             tabIndex={-1}
             title={name}
@@ -88,7 +88,8 @@ export function BoardStage(props: BoardStageProps) {
 
 /** An arrow for something that one node has told another. */
 function Trail({ link, seats }: { readonly link: Link; readonly seats: readonly Seat[] }) {
-  const [from, to] = [(seats[link[0]] as Seat).place, (seats[link[1]] as Seat).place];
+  const from = (seats[link[0]] as Seat).place;
+  const to = (seats[link[1]] as Seat).place;
   const at = bendOf(link, seats);
   if (!at) return <Wire from={along(from, to, 0)} tip={along(from, to, 1)} hasArrow />;
   return (

@@ -5,7 +5,7 @@ import type { BoardNode, BoardState, Handle } from '#simulation/simulator/board.
 import { seatsIn, type Seat } from './board-layout.ts';
 import { BoardLogs } from './board-logs.tsx';
 import { BoardStage } from './board-stage.tsx';
-import css from './board.module.css';
+import styles from './board.module.css';
 import { chipsOf } from '#view/figures/board/chips.ts';
 import { FactTable } from './fact-table.tsx';
 import { machineRows } from './machine-rows.ts';
@@ -52,9 +52,9 @@ export function Board(props: BoardProps): VNode {
   const { comparesLogs, distances } = state;
   const actor = comparesLogs && isPlayed ? actorOf(controls, props.lastMove) : undefined;
   return (
-    <div class={css.board} data-board data-over={!isPlayed} data-frozen={isFrozen} onMouseDown={keepFocus}>
+    <div class={styles.board} data-board data-over={!isPlayed} data-frozen={isFrozen} onMouseDown={keepFocus}>
       {comparesLogs || distances ? (
-        <div class={css.panel}>
+        <div class={styles.panel}>
           {distances ? (
             <SiteMap {...{ state, before, marks, distances, controls, isFrozen }} />
           ) : (
@@ -111,11 +111,11 @@ function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode 
   const insetOf = (row: readonly number[]): string =>
     `${Math.max(0, ...row.map((self) => (seats[self] as Seat).inset))}px`;
   return (
-    <div class={css.panel} style={{ '--above': insetOf(above), '--below': insetOf(below) }}>
+    <div class={styles.panel} style={{ '--above': insetOf(above), '--below': insetOf(below) }}>
       {above.length > 0 && <NodeRow {...shared} scenery={scenery} mostCells={cellsAbove} row={above} side="above" />}
-      <div class={css.middle} ref={middle} data-stage data-room={ticks ? 'chips' : needs}>
+      <div class={styles.middle} ref={middle} data-stage data-room={ticks ? 'chips' : needs}>
         {ticks && <TickBars ticks={ticks} seats={seats} />}
-        {isQuiet && <p class={css.quiet}>No messages in flight</p>}
+        {isQuiet && <p class={styles.quiet}>No messages in flight</p>}
         <BoardStage {...shared} lastMove={lastMove} places={places} wires={scenery.wires} controls={controls} />
         {parts.length > 0 && !isFrozen && <MoveMenu parts={parts} side={side} controls={controls} />}
       </div>
@@ -178,7 +178,7 @@ function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'stat
     ].some(({ isOnDisk }) => isOnDisk);
   if (notes.length === 0 && !hasDisk && !scenery.hasNotes) return null;
   return (
-    <p class={css.notes} data-notes>
+    <p class={styles.notes} data-notes>
       {notes.map((text) => (
         <Target key={text} words={text}>
           <b>

@@ -3,7 +3,10 @@ import { tagTexts, type FactRow } from './fact-rows.ts';
 import { widthOfText, type Lettering } from './text-size.ts';
 
 /** These match `fact-table.module.css`. */
-const [TEXT_SIZE, CELL_PADDING, ENTRY_PADDING, DISK_WIDTH] = [13, 8, 10, 15];
+const TEXT_SIZE = 13;
+const CELL_PADDING = 8;
+const ENTRY_PADDING = 10;
+const DISK_WIDTH = 15;
 /** A heading wraps rather than take more than this share of the width. */
 const LARGEST_SHARE = 0.3;
 

@@ -2,7 +2,7 @@
 import type { BoardMarking } from '#view/figures/play/marks.ts';
 import { isOnDisk } from './fact-columns.ts';
 import { headingOf, STATE, type FactRow } from './fact-rows.ts';
-import css from './fact-table.module.css';
+import styles from './fact-table.module.css';
 import { rowWords } from '#view/figures/board/node-view.ts';
 import { Cells, Disk } from './tag-list.tsx';
 import { Target } from './target.tsx';
@@ -34,7 +34,7 @@ export function FactTable({ columns, rows, headingWidth, mostCells, showsDisk, m
   if (rows.length === 0) return null;
   return (
     <table
-      class={css.facts}
+      class={styles.facts}
       aria-label="Server state"
       data-facts
       data-stacked={headingWidth === 0}
@@ -94,10 +94,10 @@ interface HeldProps extends Pick<FactTableProps, 'mostCells'> {
 }
 
 function Held({ tags, row, mostCells, owner }: HeldProps) {
-  if (tags.length === 0 && row.heading === STATE) return <div class={css.nothing}>up</div>;
+  if (tags.length === 0 && row.heading === STATE) return <div class={styles.nothing}>up</div>;
   if (tags.length === 0) {
     return (
-      <div class={css.nothing}>
+      <div class={styles.nothing}>
         <span aria-hidden="true">–</span>
         <span class="hidden-text">none</span>
       </div>
@@ -110,7 +110,7 @@ function Held({ tags, row, mostCells, owner }: HeldProps) {
         return (
           <Target key={`${kind} ${name}`} words={tagWords(owner, tag)}>
             <span
-              class={css.value}
+              class={styles.value}
               data-tag={kind}
               data-new={isNew || Boolean(list?.goneCount)}
               data-pointed={isMarked}

@@ -1,7 +1,7 @@
 import { useRef } from 'preact/hooks';
 import type { Handle } from '#simulation/simulator/board.ts';
 import type { Seat } from './board-layout.ts';
-import css from './messages.module.css';
+import styles from './messages.module.css';
 import type { MessagesProps } from './messages.tsx';
 import { styleOf } from './places.ts';
 
@@ -26,7 +26,7 @@ export function Flight(props: FlightProps) {
   return (
     <div
       key={seen.current.count}
-      class={css.flight}
+      class={styles.flight}
       style={{ ...styleOf(box), '--receiver': `${Math.round(x - box[0][0])}px ${Math.round(y - box[0][1])}px` }}
       data-flight={lastMove.kind === 'drop' ? 'lost' : 'arrives'}
       data-label={chip.label}

@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import css from '#view/figures/pictures/table.module.css';
+import styles from '#view/figures/pictures/table.module.css';
 
 interface LogEntryProps {
   readonly hue: string | undefined;
@@ -11,7 +11,7 @@ interface LogEntryProps {
 /** A lesson's log cell, for use inside an element with `data-kind="logs"`. */
 export const LogEntry = ({ hue, isFilled, isStruck, children }: LogEntryProps): VNode => (
   <span
-    class={css.cell}
+    class={styles.cell}
     data-hue={hue}
     data-committed={isFilled || undefined}
     data-tone={isStruck ? 'struck' : undefined}

@@ -1,6 +1,6 @@
 /** What the menu of a node, of a chip and of the fold holds. */
 import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import css from './move-menu.module.css';
+import styles from './move-menu.module.css';
 import { choicesOn, deliveryOf, forbiddenOn } from '#view/figures/board/choices.ts';
 import { messageWords } from '#view/figures/board/message-words.ts';
 import type { MenuPart } from './move-menu.tsx';
@@ -50,7 +50,7 @@ function nodePart(self: number, state: BoardState, { moves, forbidden }: BoardCo
     choices: choicesOn(moves, self),
     forbidden: forbiddenOn(forbidden, self),
     facts: (
-      <div class={css.facts}>
+      <div class={styles.facts}>
         <TagList
           tags={tagsOf(node, undefined, [], []).filter(({ kind }) => kind !== 'trouble')}
           showsDisk={showsDisk}

@@ -9,7 +9,7 @@ import type { Chip } from '#view/figures/board/chips.ts';
 import { deliveryOf } from '#view/figures/board/choices.ts';
 import { foldedMessages } from './menu-parts.tsx';
 import { isCutBetween } from '#view/figures/board/message-words.ts';
-import css from './messages.module.css';
+import styles from './messages.module.css';
 import { along, styleOf, TARGET, type StageBox } from './places.ts';
 import { chipWords } from './target-words.ts';
 import { Target } from './target.tsx';
@@ -42,7 +42,7 @@ export function Routes({ state, seats, places, controls }: MessagesProps) {
         const at = places.get(key)?.[0] ?? sender.at;
         const chip = { at, half: 0 };
         return (
-          <g key={key} class={css.routes} data-routes>
+          <g key={key} class={styles.routes} data-routes>
             {at !== sender.at && <Wire from={along(sender, chip, 0)} tip={at} />}
             {messages.map((message) => {
               const { inbox, place } = seats[message.to] as Seat;
@@ -66,8 +66,8 @@ export function Routes({ state, seats, places, controls }: MessagesProps) {
 /** A cross if the message cannot get through, and two bars if it only has to wait. */
 const Stop = ({ at, isBroken }: { readonly at: Point; readonly isBroken: boolean }) => (
   <>
-    <circle class={css.stop} cx={at[0]} cy={at[1]} r={11} />
-    {isBroken ? <Cross at={at} /> : <path class={css.waits} d={`M${at[0] - 3} ${at[1] - 4}v8m6 0v-8`} />}
+    <circle class={styles.stop} cx={at[0]} cy={at[1]} r={11} />
+    {isBroken ? <Cross at={at} /> : <path class={styles.waits} d={`M${at[0] - 3} ${at[1] - 4}v8m6 0v-8`} />}
   </>
 );
 
@@ -93,7 +93,7 @@ export function Messages(props: MessagesProps) {
             <button
               key={key}
               type="button"
-              class={css.inbox}
+              class={styles.inbox}
               style={styleOf([inbox, [TARGET, TARGET]])}
               tabIndex={-1}
               title={`Deliver to ${state.nodes[to]?.name}`}
@@ -113,7 +113,7 @@ export function Messages(props: MessagesProps) {
       {fold && (
         <button
           type="button"
-          class={css.fold}
+          class={styles.fold}
           style={styleOf(fold)}
           tabIndex={-1}
           data-fold
@@ -133,7 +133,7 @@ export const ChipTargets = ({ state, places, controls }: MessagesProps) => (
       const box = places.get(chip.key);
       return (
         box && (
-          <div key={chip.key} class={css.overChip} style={styleOf(box)}>
+          <div key={chip.key} class={styles.overChip} style={styleOf(box)}>
             <Target words={chipWords(state, chip)} />
           </div>
         )
@@ -151,7 +151,7 @@ function ChipButton({ chip, box, seats, controls }: MessagesProps & { readonly c
   return (
     <button
       type="button"
-      class={css.chip}
+      class={styles.chip}
       style={{ ...styleOf(box), '--sender': `${Math.round(x - box[0][0])}px ${Math.round(y - box[0][1])}px` }}
       tabIndex={-1}
       data-chip={messages.map((each) => each.key).join('\n')}

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ForbiddenMove } from '#simulation/simulator/board.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import type { Choice } from '#view/figures/board/choices.ts';
-import css from './move-menu.module.css';
+import styles from './move-menu.module.css';
 import type { BoardControls } from './use-controls.ts';
 
 /** One node or message, and what can and cannot be done with it. */
@@ -36,19 +36,19 @@ export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle } }:
     element.scrollIntoView?.({ block: 'nearest' });
   }, [parts.map(({ title }) => title).join(), side]);
   return (
-    <div class={css.menu} ref={menu} data-menu data-side={side} aria-hidden="true">
-      <button type="button" class={css.close} tabIndex={-1} onClick={() => toggle(null)}>
+    <div class={styles.menu} ref={menu} data-menu data-side={side} aria-hidden="true">
+      <button type="button" class={styles.close} tabIndex={-1} onClick={() => toggle(null)}>
         <Icon name="cross" />
       </button>
       {parts.map(({ title, choices, forbidden, facts }, part) => (
-        <div key={part} class={css.part}>
-          <p class={css.title}>{title}</p>
+        <div key={part} class={styles.part}>
+          <p class={styles.title}>{title}</p>
           {facts}
           {choices.map(({ index, verb }) => (
             <button
               key={index}
               type="button"
-              class={css.do}
+              class={styles.do}
               tabIndex={-1}
               data-makes={index}
               data-shown={index === shown}
@@ -71,7 +71,7 @@ export function Forbidden({ moves }: { readonly moves: readonly ForbiddenMove[] 
       {[...new Set(moves.map(({ rule }) => rule))].map((rule) => {
         const verbs = moves.filter((move) => move.rule === rule).map(({ handle }) => handle.verb);
         return (
-          <p key={rule} class={css.forbidden} data-forbidden>
+          <p key={rule} class={styles.forbidden} data-forbidden>
             <b>Not allowed: {verbs.join('; ')}.</b> {rule}
           </p>
         );

@@ -6,7 +6,7 @@ import type { MachineRow } from './machine-rows.ts';
 import { NodeItem } from './node-item.tsx';
 import type { Scenery } from './scenery.ts';
 import { TagList } from './tag-list.tsx';
-import css from './tags.module.css';
+import styles from './tags.module.css';
 import { tagsOf, type Tag } from '#view/figures/board/tags.ts';
 import { useIsPointing } from './target.tsx';
 
@@ -37,7 +37,7 @@ export function NodeRow(props: NodeRowProps) {
   const { row, side, tableStart } = props;
   return (
     <ul
-      class={css.row}
+      class={styles.row}
       data-side={side}
       data-columns={row.length}
       data-below-table={tableStart !== undefined}
@@ -61,14 +61,14 @@ function Beside({ self, state, before, seats, scenery, marks, mostCells }: NodeR
   const inTable = isInTable ? tags.map((tag) => tag.name) : [];
   const fullest = scenery.fullest[self];
   return (
-    <NodeItem {...{ self, state, before, marks, inTable }} class={css.beside} style={{ '--inset': `${inset}px` }}>
-      <div class={css.column} aria-hidden={isPointing ? undefined : true}>
-        <div class={css.tags}>{!isInTable && <TagList {...list} tags={[...name, ...tags]} owner={node.name} />}</div>
+    <NodeItem {...{ self, state, before, marks, inTable }} class={styles.beside} style={{ '--inset': `${inset}px` }}>
+      <div class={styles.column} aria-hidden={isPointing ? undefined : true}>
+        <div class={styles.tags}>{!isInTable && <TagList {...list} tags={[...name, ...tags]} owner={node.name} />}</div>
       </div>
       {/* Nobody sees this. It keeps room for what the node will come to hold, so that the nodes stay in their places. */}
       {fullest && !isInTable && (
-        <div class={css.column} aria-hidden="true" data-spare>
-          <div class={css.tags}>
+        <div class={styles.column} aria-hidden="true" data-spare>
+          <div class={styles.tags}>
             <TagList {...list} tags={[...name, ...fullest]} />
           </div>
         </div>

@@ -34,13 +34,15 @@ export const halfOf = (label: string): number => nodeBox({ label, size: 'large' 
 export function along(from: Place, to: Place, way: number, size: Point = [0, 0], aside = 0): Point {
   const [[x1, y1], [x2, y2]] = [from.at, to.at];
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
-  const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
+  const dx = (x2 - x1) / length;
+  const dy = (y2 - y1) / length;
   const own = (Math.abs(dx) * size[0] + Math.abs(dy) * size[1]) / 2;
   const rim = ({ half }: Place): number =>
     half * Math.abs(dy) > RIM * Math.abs(dx)
       ? RIM / Math.abs(dy)
       : half * Math.abs(dx) + Math.sqrt(RIM ** 2 - (half * dy) ** 2);
-  const [start, end] = [rim(from) + own, length - rim(to) - own];
+  const start = rim(from) + own;
+  const end = length - rim(to) - own;
   const distance = start + (start < end ? way : 0.5) * (end - start);
   return [x1 + dx * distance - dy * aside, y1 + dy * distance + dx * aside];
 }
@@ -71,7 +73,8 @@ export const degreesOf = ([x1, y1]: Point, [x2, y2]: Point): number => (Math.ata
 
 /** How close the straight line between two points comes to a third. */
 export function distanceFromLine([x, y]: Point, [x1, y1]: Point, [x2, y2]: Point): number {
-  const [dx, dy] = [x2 - x1, y2 - y1];
+  const dx = x2 - x1;
+  const dy = y2 - y1;
   const share = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
   return Math.sqrt((x - x1 - share * dx) ** 2 + (y - y1 - share * dy) ** 2);
 }

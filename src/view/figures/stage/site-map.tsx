@@ -4,7 +4,7 @@ import { ServerBadge } from '#view/figures/pictures/server-badge.tsx';
 import table from '#view/figures/pictures/table.module.css';
 import type { Distances } from '#simulation/simulator/board.ts';
 import { NodeItem, type ShownPosition } from './node-item.tsx';
-import css from './site-map.module.css';
+import styles from './site-map.module.css';
 import { placementAt } from './stage-buttons.ts';
 import { roleWords } from './target-words.ts';
 import { Target } from './target.tsx';
@@ -22,7 +22,7 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
   const { nodes } = position.state;
   return (
     <>
-      <div class={css.map}>
+      <div class={styles.map}>
         <Wires rows={distances.rows} leader={nodes.findIndex(({ summary }) => summary.isInCharge)} />
         <small aria-hidden="true">Round trips in {distances.unit}</small>
         <ul aria-label={distances.title}>
@@ -58,7 +58,7 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
           })}
         </ul>
       </div>
-      <div class={css.waits}>
+      <div class={styles.waits}>
         <WaitsTable distances={distances} nodes={nodes} />
       </div>
     </>

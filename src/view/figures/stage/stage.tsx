@@ -9,7 +9,7 @@ import { Cross, Crown, Node } from '#view/ui/drawing/parts.tsx';
 import { Wire } from '#view/ui/drawing/wire.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { along, type Link, type Place } from './places.ts';
-import css from './stage.module.css';
+import styles from './stage.module.css';
 
 export interface StageNode {
   readonly place: Place;
@@ -40,15 +40,15 @@ export function Stage({ nodes, wires, cuts, ground, children }: StageProps) {
   const at = ([one, other]: Link, share: number): Point =>
     along((nodes[one] as StageNode).place, (nodes[other] as StageNode).place, share);
   return (
-    <svg class={classNames(canvas, css.stage)} aria-hidden="true">
+    <svg class={classNames(canvas, styles.stage)} aria-hidden="true">
       {ground}
-      <g class={css.wires}>
+      <g class={styles.wires}>
         {wires.map((link) => (
           <Wire key={link.join()} from={at(link, 0)} tip={at(link, 1)} />
         ))}
       </g>
       {cuts.map((link) => (
-        <g key={link.join()} class={css.cut} data-cut>
+        <g key={link.join()} class={styles.cut} data-cut>
           <Wire from={at(link, 0)} tip={at(link, 1)} state="cut" />
           <Cross at={at(link, 0.5)} />
         </g>
@@ -65,7 +65,7 @@ function NodeOnStage(node: StageNode) {
   const { place, status, label, crown, hue, isSubject, mark } = node;
   const [x, y] = place.at;
   return (
-    <g class={css.node} data-hue={hue} data-status={status} data-long={(label?.length ?? 0) > 2} data-mark={mark}>
+    <g class={styles.node} data-hue={hue} data-status={status} data-long={(label?.length ?? 0) > 2} data-mark={mark}>
       <Node
         at={[x, y]}
         size="large"
@@ -75,7 +75,7 @@ function NodeOnStage(node: StageNode) {
         hasGlow={mark !== undefined || (isSubject && status === 'up')}
       />
       {label === null && (
-        <path class={css.person} d={`M${x} ${y - 9}a4 4 0 1 0 0 8 4 4 0 1 0 0-8m-7 17c1-7 13-7 14 0`} />
+        <path class={styles.person} d={`M${x} ${y - 9}a4 4 0 1 0 0 8 4 4 0 1 0 0-8m-7 17c1-7 13-7 14 0`} />
       )}
       {crown && <Crown at={crown} />}
     </g>

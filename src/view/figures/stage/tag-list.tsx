@@ -1,7 +1,7 @@
 import cellStyles from '#view/ui/answers/cell.module.css';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import type { RowView } from '#view/figures/board/node-view.ts';
-import css from './tags.module.css';
+import styles from './tags.module.css';
 import { Target } from './target.tsx';
 import { cellPrefix, tagWords, type Tag } from '#view/figures/board/tags.ts';
 
@@ -23,7 +23,7 @@ export function TagList({ tags, showsDisk, mostCells, owner }: TagListProps) {
         const { kind, name, value, row, isNew, isOnDisk, isMarked } = tag;
         return (
           <Target key={`${kind} ${name}`} words={tagWords(owner, tag)}>
-            <span class={css.tag} data-tag={kind} data-new={isNew} data-pointed={isMarked}>
+            <span class={styles.tag} data-tag={kind} data-new={isNew} data-pointed={isMarked}>
               {showsDisk && isOnDisk && <Disk />}
               {name} {value !== undefined && <b>{value.replaceAll(' = ', '\u00A0=\u00A0')}</b>}
               {row && <Cells row={row} most={mostCells} />}
@@ -36,7 +36,7 @@ export function TagList({ tags, showsDisk, mostCells, owner }: TagListProps) {
 }
 
 export const Disk = () => (
-  <svg class={css.disk} viewBox="0 0 12 12" aria-hidden="true" data-disk>
+  <svg class={styles.disk} viewBox="0 0 12 12" aria-hidden="true" data-disk>
     <path d="M1.5 3c0-2.4 9-2.4 9 0s-9 2.4-9 0v6c0 2.4 9 2.4 9 0V3" />
   </svg>
 );
@@ -47,7 +47,7 @@ export function Cells({ row: { cells, goneCount, tagName }, most }: { readonly r
       {cells.length === 0 && <b>empty</b>}
       {cells.length > most && '… '}
       {cells.slice(-most).map((cell, index) => (
-        <span key={index} class={classNames(cellStyles.cell, css.entry)} data-mark={cell.mark} data-new={cell.isNew}>
+        <span key={index} class={classNames(cellStyles.cell, styles.entry)} data-mark={cell.mark} data-new={cell.isNew}>
           {cell.tag !== undefined && <small>{cellPrefix(cell.tag, tagName)}</small>}
           {cell.text}
         </span>

@@ -1,7 +1,7 @@
 /** Turns a part of the board into a button while the player is asked to point at something. */
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
-import css from './target.module.css';
+import styles from './target.module.css';
 
 export interface Pointing {
   /** The words of the target that was wrong. After it, no other one can be tapped. */
@@ -27,7 +27,7 @@ export function Target({ words, children }: TargetProps) {
   return (
     <button
       type="button"
-      class={css.target}
+      class={styles.target}
       aria-label={missed === words ? `${words}, your wrong answer` : words}
       aria-disabled={missed === undefined ? undefined : true}
       data-target={children === undefined ? 'cover' : 'frame'}

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import type { Seat } from './board-layout.ts';
-import css from './board.module.css';
+import styles from './board.module.css';
 
 /** By node, if a number of ticks is all there is to know about each. */
 export function ticksIn({ nodes }: BoardState): readonly number[] | undefined {
@@ -20,7 +20,7 @@ const SHORTEST_SCALE = 6;
 export const TickBars = ({ ticks, seats }: TickBarsProps): VNode => (
   <div aria-hidden="true">
     {ticks.map((count, self) => (
-      <div key={self} class={css.ticks} style={{ left: `${seats[self]?.place.at[0]}px` }}>
+      <div key={self} class={styles.ticks} style={{ left: `${seats[self]?.place.at[0]}px` }}>
         {Array.from({ length: Math.max(SHORTEST_SCALE, ...ticks) }, (_, tick) => (
           <span key={tick} data-filled={tick < count}>
             {tick + 1}

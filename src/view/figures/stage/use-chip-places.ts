@@ -10,7 +10,10 @@ import { widthOfText, type Lettering } from './text-size.ts';
 import type { BoardControls } from './use-controls.ts';
 
 /** These match `messages.module.css`. */
-const [LABEL_SIZE, ROUTE_SIZE, PADDING, HEIGHT] = [12.5, 11, 26, 38];
+const LABEL_SIZE = 12.5;
+const ROUTE_SIZE = 11;
+const PADDING = 26;
+const HEIGHT = 38;
 const FOLD_WIDTH = 76;
 const CROWN_SIZE: Point = [18, 12];
 

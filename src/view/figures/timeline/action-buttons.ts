@@ -34,7 +34,8 @@ export function actionButtons(offer: Offer, { actions, faults }: Controls, budge
     ...all.filter(({ label }) => !actions.includes(label)),
     ...[...new Set([...left, ...possible])].map((fault): ActionButton => {
       const count = budget?.[FAULTS[fault].budget] ?? Infinity;
-      const [label, detail] = [FAULTS[fault].label, count === Infinity ? undefined : `${count} left`];
+      const label = FAULTS[fault].label;
+      const detail = count === Infinity ? undefined : `${count} left`;
       return { key: fault, label, detail, fault, isOff: !possible.includes(fault), refusal: whyNot(fault, offer) };
     }),
   ];

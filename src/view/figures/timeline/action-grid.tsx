@@ -3,7 +3,7 @@ import type { ActionButton } from './action-buttons.ts';
 import type { Fault } from './faults.ts';
 import { keepFocus } from './offer.ts';
 import type { Slotted } from './slots.ts';
-import css from './timeline-board.module.css';
+import styles from './timeline-board.module.css';
 import { unbroken } from './unbroken.ts';
 
 interface ActionGridProps {
@@ -19,7 +19,7 @@ export function ActionGrid({ buttons, columns, rows, chosen, isShown, onPress }:
   return (
     <>
       <div
-        class={css.actions}
+        class={styles.actions}
         style={{ '--rows': `${rows}`, '--columns': `${columns}` }}
         aria-hidden="true"
         onMouseDown={keepFocus}

@@ -20,7 +20,8 @@ export function timersLeft({ picture }: Game, state: unknown): string {
     ['fires', ...firings],
   ] as const;
   const left = kinds.flatMap(([kind, one, many]) => {
-    const [all, count] = [picture.config.budget[kind], budgetIn(state)[kind]];
+    const all = picture.config.budget[kind];
+    const count = budgetIn(state)[kind];
     return all === 0 || all === Infinity ? [] : `${count || 'no'} ${nounFor(count, one, many)}`;
   });
   return left.length === 0 ? '' : `${left.join(', ')} left`;

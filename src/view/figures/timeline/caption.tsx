@@ -1,10 +1,10 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { whatToTap, type Offer } from './offer.ts';
-import css from './timeline-board.module.css';
+import styles from './timeline-board.module.css';
 
 /** Says what the last tap on a board did. */
 export const Caption = ({ children }: { readonly children: ComponentChildren }): VNode => (
-  <div class={css.caption} data-caption>
+  <div class={styles.caption} data-caption>
     {children}
   </div>
 );

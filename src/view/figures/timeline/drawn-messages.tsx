@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { DrawnMessage } from './story-messages.ts';
 import board from './timeline-board.module.css';
-import css from './timeline.module.css';
+import styles from './timeline.module.css';
 
 export interface InFlight {
   /** Gets the keys of all messages that were sent together, and where the tap was, as a share of the width. */
@@ -28,7 +28,7 @@ export function MessageTargets({ messages, onTap, canTap }: DrawnProps): VNode {
     .filter(({ keys }) => !keys.some(canTap))
     .map(({ y, box }) => `M${box.left - 2} ${y - 6}H${box.right + 2}v12H${box.left - 2}z`);
   return (
-    <g class={css.targets} aria-hidden="true">
+    <g class={styles.targets} aria-hidden="true">
       {veils.length > 0 && <path class={board.veil} d={veils.join('')} />}
       {messages.map(({ keys, y, box: { left, right, up, down } }) => (
         <rect

@@ -22,11 +22,13 @@ export type Span = readonly [left: number, right: number];
 
 const LINE = 13;
 /** The space that stays free beside another machine's lane, and at the edge of the canvas. */
-const [CLEARANCE, MARGIN] = [8, 2];
+const CLEARANCE = 8;
+const MARGIN = 2;
 
 /** Where the words of these neighbouring nodes may stand, which is anywhere short of the next lane on either side. */
 export function spanOf({ xOf, pitch, width, gutter }: Sheet, ...nodes: readonly number[]): Span {
-  const [lanes, reach] = [nodes.map(xOf), pitch - CLEARANCE];
+  const lanes = nodes.map(xOf);
+  const reach = pitch - CLEARANCE;
   return [Math.max(gutter + MARGIN, Math.min(...lanes) - reach), Math.min(width - MARGIN, Math.max(...lanes) + reach)];
 }
 
@@ -34,7 +36,8 @@ export const fullSpan = ({ width, gutter }: Sheet): Span => [gutter + MARGIN, wi
 
 export function labelOn(sheet: Sheet, text: string, { x, span, room = Infinity, isAbove }: LabelPlace): Label {
   const lines = wrapped(text, Math.min(room, span[1] - span[0]));
-  const [across, high] = [widthOf(...lines), lines.length * LINE + 1];
+  const across = widthOf(...lines);
+  const high = lines.length * LINE + 1;
   const centre = centreIn(sheet, span, x, across);
   const up = isAbove ? high + 3 : high / 2;
   return {
@@ -53,7 +56,9 @@ export function labelOn(sheet: Sheet, text: string, { x, span, room = Infinity, 
  * words would then leave the canvas or stand nearer to another lane.
  */
 export function labelBeside(sheet: Sheet, text: string, node: number, offset: number): Label | undefined {
-  const [across, side, span] = [widthOf(text), Math.sign(offset), spanOf(sheet, node)];
+  const across = widthOf(text);
+  const side = Math.sign(offset);
+  const span = spanOf(sheet, node);
   const start = sheet.xOf(node) + offset;
   const [left, right] = side > 0 ? [start, start + across] : [start - across, start];
   if (left < span[0] || right > span[1] || Math.abs(offset) + across / 2 >= sheet.pitch / 2) return undefined;

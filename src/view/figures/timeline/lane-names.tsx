@@ -2,13 +2,13 @@ import type { VNode } from 'preact';
 import type { Room } from '#view/figures/pictures/use-room.ts';
 import { Crown } from '#view/ui/drawing/parts.tsx';
 import type { Story } from './story.ts';
-import css from './timeline.module.css';
+import styles from './timeline.module.css';
 
 /** The names stand outside the canvas, so that they stay visible while it scrolls. */
 export function LaneNames({ story }: { readonly story: Story }): VNode {
   const { lanes, names, crowned, timeAxis } = story;
   return (
-    <div class={css.names} aria-hidden="true" data-axis={timeAxis && ''} data-crowns={crowned && ''}>
+    <div class={styles.names} aria-hidden="true" data-axis={timeAxis && ''} data-crowns={crowned && ''}>
       {lanes.map((node) => (
         <b key={node} data-long={lanes.length > 5 && /\S{8}/.test(names[node] ?? '')}>
           {names[node]}
@@ -40,8 +40,11 @@ function zoneBrackets({ lanes, zones = [] }: Story): readonly VNode[] {
 
 /** Letters are 11 units high, so this makes them 12 px on a phone. */
 const UNIT_PX = 1.1;
-const [NARROWEST, WIDEST] = [240, 400];
-const [LEAST_LANE, NARROW_LANE, ROOMY_LANE] = [38, 54, 79];
+const NARROWEST = 240;
+const WIDEST = 400;
+const LEAST_LANE = 38;
+const NARROW_LANE = 54;
+const ROOMY_LANE = 79;
 /** Many lanes get by with so many units together, because their letters would otherwise be too small. */
 const MANY_LANES = 276;
 

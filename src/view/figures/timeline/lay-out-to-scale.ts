@@ -10,7 +10,8 @@ import type { Passage, Story, StoryEvent } from './story.ts';
 /** The share of the width that the times take. The names above the lanes leave the same share free. */
 const GUTTER = 0.12;
 const TOP = 24;
-const [PER_MOMENT, LEAST_TICK_GAP] = [17, 34];
+const PER_MOMENT = 17;
+const LEAST_TICK_GAP = 34;
 /** A crowded story is made taller by these factors, until no label is further than `NEAR` from its event. */
 const STRETCHES = [1, 1.2, 1.4, 1.6, 1.8, 2, 2.4];
 const MOST_STRETCH = 3;
@@ -109,10 +110,8 @@ interface Line {
 const linesOfMessages = ({ xOf }: Sheet, { events }: Story, yOf: Scale): readonly Line[] =>
   events.flatMap((passage): Line[] => {
     if (!('sending' in passage)) return [];
-    const [x, top] = [
-      xOf(passage.from),
-      yOf(events.find((event) => event.kind === 'sending' && event.id === passage.sending)?.at),
-    ];
+    const x = xOf(passage.from);
+    const top = yOf(events.find((event) => event.kind === 'sending' && event.id === passage.sending)?.at);
     return [
       {
         passage,

@@ -3,7 +3,7 @@ import { envelopeAt } from './envelope.ts';
 import type { Fault } from './faults.ts';
 import { keepFocus } from './offer.ts';
 import type { Slotted } from './slots.ts';
-import css from './timeline-board.module.css';
+import styles from './timeline-board.module.css';
 import type { TrayButton } from './tray-buttons.ts';
 import { unbroken } from './unbroken.ts';
 
@@ -20,7 +20,7 @@ interface MessageTrayProps {
 export const ROWS_IN_VIEW = 4;
 
 const Envelope = (): VNode => (
-  <svg class={css.envelope} viewBox="-8 -6 16 12">
+  <svg class={styles.envelope} viewBox="-8 -6 16 12">
     <path d={envelopeAt([0, 0])} />
   </svg>
 );
@@ -28,9 +28,15 @@ const Envelope = (): VNode => (
 /** Slots count from the bottom, so that a further row moves no button. */
 export function MessageTray({ buttons, rows, lanes, fault, shown, onPress }: MessageTrayProps): VNode {
   return (
-    <div class={css.rows} data-scrolls={rows > ROWS_IN_VIEW} aria-hidden="true" tabIndex={-1} onMouseDown={keepFocus}>
+    <div
+      class={styles.rows}
+      data-scrolls={rows > ROWS_IN_VIEW}
+      aria-hidden="true"
+      tabIndex={-1}
+      onMouseDown={keepFocus}
+    >
       <div
-        class={css.tray}
+        class={styles.tray}
         style={{ '--rows': `${rows}`, '--columns': `${lanes.length}` }}
         data-aims={fault}
         data-narrow={lanes.length > 2}

@@ -2,7 +2,7 @@
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { TurningPoint } from './story-words.ts';
-import css from './timeline.module.css';
+import styles from './timeline.module.css';
 
 interface MarkerProps {
   readonly markers: RefObject<HTMLElement | null>;
@@ -12,7 +12,7 @@ interface MarkerProps {
 /** Invisible markers for the top of the canvas and for each turning point. They must be the last child of the past. */
 export function Markers({ markers, turningPoints }: MarkerProps) {
   return (
-    <span class={css.markers} ref={markers}>
+    <span class={styles.markers} ref={markers}>
       {markerHeights(turningPoints).map((y, index) => (
         <span key={index} style={{ '--y': `${y}` }} />
       ))}
@@ -29,7 +29,7 @@ export function MoreAbove({ markers, turningPoints }: MarkerProps) {
   const latest = turningPoints.findLast(({ y }) => scrolledAway.includes(y));
   return (
     scrolledAway.length > 0 && (
-      <small class={css.more} aria-hidden="true">
+      <small class={styles.more} aria-hidden="true">
         ↑ {latest ? <b>{latest.words}</b> : 'scroll for earlier moves'}
       </small>
     )

@@ -3,7 +3,7 @@ import { groupedBy } from '#base/grouped-by.ts';
 import { longRow, nodeSentences, nodeView } from '#view/figures/board/node-view.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { stripLines, type StripLine, type StripSetting } from './strip-lines.ts';
-import css from './timeline-board.module.css';
+import styles from './timeline-board.module.css';
 
 interface PresentProps {
   readonly state: BoardState;
@@ -16,7 +16,7 @@ interface PresentProps {
 /** The strip below the lanes, which says what each machine holds now. A screen reader gets all its facts. */
 export function Present({ state, before, lanes, setting }: PresentProps): VNode {
   return (
-    <div class={css.present} role="group" aria-label="Now">
+    <div class={styles.present} role="group" aria-label="Now">
       {lanes.map((self) => {
         const node = state.nodes[self] as BoardNode;
         const view = nodeView(node, before?.nodes[self]);
@@ -53,7 +53,7 @@ export function PresentInRows({ state, before, lanes, setting }: PresentProps): 
       .join(),
   );
   return (
-    <div class={css.present} role="group" aria-label="Now" data-rows>
+    <div class={styles.present} role="group" aria-label="Now" data-rows>
       {[...rows].map(
         ([key, machines]) =>
           key && (

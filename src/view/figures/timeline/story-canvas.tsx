@@ -14,7 +14,7 @@ import { Cross, Node } from '#view/ui/drawing/parts.tsx';
 import { envelopeAt } from './envelope.ts';
 import type { StoryLayout } from './lay-out-story.ts';
 import type { Shape } from './sheet.ts';
-import css from './timeline.module.css';
+import styles from './timeline.module.css';
 
 interface StoryCanvasProps {
   readonly layout: StoryLayout;
@@ -34,7 +34,7 @@ export function StoryCanvas({
   const seen = new Map<string, number>();
   const keyOf = (text: string): string => `${text} ${seen.set(text, (seen.get(text) ?? 0) + 1).get(text)}`;
   return (
-    <div class={`${sceneCss.scene} ${css.story}`}>
+    <div class={`${sceneCss.scene} ${styles.story}`}>
       <svg class={canvasClass} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={meaning}>
         {bars.map((bar, index) => bar.tone === 'frame' && <Bar key={index} {...bar} />)}
         {ground}
@@ -42,14 +42,14 @@ export function StoryCanvas({
         {[...kinds].map(([kind, all]) => (
           <path
             key={kind}
-            class={css.wires}
+            class={styles.wires}
             data-state={all[0]?.state}
             data-tone={all[0]?.tone}
             d={all.map(lineOf).join('')}
           />
         ))}
         {bars.map((bar, index) => bar.tone !== 'frame' && <Bar key={index} {...bar} />)}
-        <path class={css.envelopes} d={envelopes.map(envelopeAt).join('')} />
+        <path class={styles.envelopes} d={envelopes.map(envelopeAt).join('')} />
         {nodes.map((node, index) => (
           <Node key={index} {...node} />
         ))}

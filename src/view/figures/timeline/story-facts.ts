@@ -101,7 +101,8 @@ function labelOfFact(sheet: Sheet, { label, node, cells = [], lasts }: Fact, spa
   }
   if (lasts !== 'box') return pillOn(sheet, label, node, span);
   // A box begins at its event, and is drawn once its end is known.
-  const [x, half] = [sheet.xOf(node), Math.min(sheet.pitch / 2 - 2.5, 60)];
+  const x = sheet.xOf(node);
+  const half = Math.min(sheet.pitch / 2 - 2.5, 60);
   return {
     left: x - half,
     right: x + half,
@@ -135,7 +136,8 @@ function cellsOn(sheet: Sheet, cells: readonly DrawnCell[], x: number, [from, to
     else lines.push([cell]);
   }
   const width = most(lines.map((line) => sum(line.map(cellPitch)))) - CELL.gap;
-  const [left, half] = [onCanvas(x, width + 2, sheet.width) - width / 2, (lines.length * (CELL.height + CELL.gap)) / 2];
+  const left = onCanvas(x, width + 2, sheet.width) - width / 2;
+  const half = (lines.length * (CELL.height + CELL.gap)) / 2;
   const writeAt = (y: number): void => {
     for (const [row, line] of lines.entries()) {
       for (const [index, cell] of line.entries()) {

@@ -43,7 +43,8 @@ export function storyOfRun(whole: Run, known = whole.events.length, spots: reado
 
 /** A message is still in flight if something hidden comes before its arrival, because that may change its effect. */
 function knownEvents({ events }: Run, known: number, now: number): RunEvent[] {
-  const [shown, hidden] = [events.slice(0, known), events.slice(known)];
+  const shown = events.slice(0, known);
+  const hidden = events.slice(known);
   const open = shown.filter((event): event is Interval => 'until' in event && event.until > now);
   return shown.map((message) => {
     if (message.kind !== 'message' || message.isLost) return message;
@@ -110,7 +111,8 @@ function eventsOf(event: RunEvent, move: number, run: Run, now: number): readonl
 
 function messageEvents(message: Message, move: number, run: Run): readonly TimedEvent[] {
   const { at, arrives, label, isLost, isUnderWay } = message;
-  const [from, node] = [laneOf(run, message.from), laneOf(run, message.to)];
+  const from = laneOf(run, message.from);
+  const node = laneOf(run, message.to);
   const id = `${at} ${from} ${label}`;
   const fate = isUnderWay ? 'flight' : 'arrival';
   return [

@@ -103,7 +103,8 @@ function drawBars({ shapes, areas, xOf }: Sheet, stretches: readonly Stretch<Eve
  */
 function drawPartitions({ shapes, xOf, pitch }: Sheet, stretches: readonly Stretch<EventOf<'cut'>>[]): void {
   const cuts = stretches.map(({ event: { node, other }, top, bottom }) => {
-    const [left, right] = [Math.min(xOf(node), xOf(other)) + 5, Math.max(xOf(node), xOf(other)) - 5];
+    const left = Math.min(xOf(node), xOf(other)) + 5;
+    const right = Math.max(xOf(node), xOf(other)) - 5;
     return { left, right, top, bottom, isGap: right - left < pitch };
   });
   for (const { left, right, top, bottom, isGap } of cuts) {

@@ -1,7 +1,7 @@
 import type { RecordedStep } from '#content/figures/record.ts';
 import { eventSentence } from './event-sentence.ts';
 import { Prose } from '../prose.tsx';
-import css from './transcript.module.css';
+import styles from './transcript.module.css';
 
 interface TranscriptStepProps {
   readonly step: RecordedStep;
@@ -13,25 +13,25 @@ interface TranscriptStepProps {
 export function TranscriptStep({ step, isSilent }: TranscriptStepProps) {
   const { who, at, command, output = [], event, marked = [], says } = step;
   return (
-    <li class={css.step}>
-      <div class={css.terminal}>
+    <li class={styles.step}>
+      <div class={styles.terminal}>
         {event === undefined ? (
           <Who who={who} at={at} />
         ) : (
-          <p class={css.event}>
+          <p class={styles.event}>
             <Prose text={eventSentence(step)} />
           </p>
         )}
         {command !== undefined && <Command text={command} />}
         {output.map((line, index) => (
-          <samp key={index} class={css.line} data-marked={marked.includes(index) || undefined}>
+          <samp key={index} class={styles.line} data-marked={marked.includes(index) || undefined}>
             <Words text={line} />
           </samp>
         ))}
-        {isSilent && <p class={css.silent}>no output</p>}
+        {isSilent && <p class={styles.silent}>no output</p>}
       </div>
       {says !== undefined && (
-        <p class={css.says}>
+        <p class={styles.says}>
           <Prose text={says} />
         </p>
       )}
@@ -41,7 +41,7 @@ export function TranscriptStep({ step, isSilent }: TranscriptStepProps) {
 
 /** Who typed a command, and to which server it went. */
 const Who = ({ who, at }: Pick<RecordedStep, 'who' | 'at'>) => (
-  <p class={css.who}>
+  <p class={styles.who}>
     {who}
     {at !== undefined && (
       <>
@@ -55,7 +55,7 @@ const Who = ({ who, at }: Pick<RecordedStep, 'who' | 'at'>) => (
 
 /** A command after the `$` of a terminal, which is not copied with it. */
 export const Command = ({ text }: { readonly text: string }) => (
-  <code class={css.command}>
+  <code class={styles.command}>
     <Words text={text} />
   </code>
 );

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { RecordedStep } from '#content/figures/record.ts';
-import css from './transcript.module.css';
+import styles from './transcript.module.css';
 import { TranscriptStep } from './transcript-step.tsx';
 
 interface TranscriptProps {
@@ -12,7 +12,7 @@ interface TranscriptProps {
 
 /** Shows what was typed on real servers and how they responded, like a terminal. */
 export const Transcript = ({ steps, from = 0, until }: TranscriptProps): VNode => (
-  <ol class={`terminal ${css.steps}`}>
+  <ol class={`terminal ${styles.steps}`}>
     {steps.slice(from, until).map((step, index) => (
       <TranscriptStep key={index} step={step} isSilent={isSilent(steps, from + index)} />
     ))}

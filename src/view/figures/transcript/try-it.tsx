@@ -1,7 +1,7 @@
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Command } from './transcript-step.tsx';
-import css from './transcript.module.css';
+import styles from './transcript.module.css';
 
 interface TryItProps {
   readonly commands: readonly string[];
@@ -19,7 +19,7 @@ export const TryIt = ({ commands }: TryItProps) => (
         : 'Paste the whole list into bash or zsh. It starts its own servers and removes them afterwards. Don’t run individual lines, because they could reach a server of your own.'}
     </p>
     <CopyButton text={() => commands.join('\n')}>Copy commands</CopyButton>
-    <ol class={`terminal ${css.commands}`}>
+    <ol class={`terminal ${styles.commands}`}>
       {commands.map((command, index) => (
         <li key={index} data-preparation={index < commands.indexOf(experimentBegins) || undefined}>
           <Command text={command} />

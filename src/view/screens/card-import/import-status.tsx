@@ -8,7 +8,8 @@ import styles from './import-screen.module.css';
 
 /** The progress of the work that is under way, or why it has failed. */
 export function ImportStatus({ model }: { readonly model: ImportModel }) {
-  const [work, refusal] = [model.work.value, model.refusal.value];
+  const work = model.work.value;
+  const refusal = model.refusal.value;
   const words = useRef<HTMLParagraphElement>(null);
   // Work that ends at once never reports a fraction, so it shows no bar that would only flicker.
   const doing = work && (work.fraction > 0 || work.doing !== 'Reading') ? work.doing : null;

@@ -171,7 +171,8 @@ const ranks: Partial<Record<Remark['kind'], number>> = {
   oneColour: 6,
   script: 7,
 };
-const [USUAL_RANK, RANK_OF_SOUND] = [3, 4];
+const USUAL_RANK = 3;
+const RANK_OF_SOUND = 4;
 
 /** The lower it is, the more the remark matters. */
 export function rankOf({ kind, media = [] }: Remark): number {
@@ -212,7 +213,8 @@ export function lossWords(
   const unit = units[source.kind];
   const have = (rows: number, what: string): string | false =>
     rows > 0 && `${counted(rows, `${unit} has`, `${unit}s have`)} ${what}.`;
-  const [scripts, occlusions] = [count('script'), count('occlusion')];
+  const scripts = count('script');
+  const occlusions = count('occlusion');
   const open = remarks.find(({ kind }) => kind === 'openCode');
   const sentences = [
     open && remarkWords(open, source, large),

@@ -34,7 +34,8 @@ export async function previewOf(
 ): Promise<Result<Preview, StorageError | ReadingError>> {
   const found = await previewSource(services, source, choices, reading);
   if (!found.ok) return found;
-  const [settings, today] = [await readSettings(services.progress), studyDayOf(services.clock.now())];
+  const settings = await readSettings(services.progress);
+  const today = studyDayOf(services.clock.now());
   const outlook = outlookWords(schedulesOf(found.value.plan), settings, today);
   return ok({ ...found.value, outlook, pace: newCardsWords(settings, today) });
 }

@@ -40,7 +40,8 @@ interface SearchedProps extends CardBrowserProps {
 
 /** All cards in one list, with a search field and filters. */
 export function CardBrowser({ model, modules, onPress, decks, onFilter }: SearchedProps): VNode {
-  const [list, filter] = [model.list.value, model.filter.value];
+  const list = model.list.value;
+  const filter = model.filter.value;
   const find = (part: Partial<CardFilter>): void => {
     model.filter.value = { ...model.filter.value, ...part };
     model.outcome.value = null;
@@ -77,7 +78,9 @@ function FoundCards({
   onPress,
   onShowAll,
 }: CardBrowserProps & { readonly onShowAll: () => void }): VNode {
-  const [list, found, ticked] = [model.list.value, model.found.value, model.ticked.value];
+  const list = model.list.value;
+  const found = model.found.value;
+  const ticked = model.ticked.value;
   const query = queryOfFilter(model.filter.value);
   if (!list) return <FirstRows {...{ model, modules, onPress }} />;
   const matches = findRetiredMatches(list, model.filter.value.q);
@@ -109,7 +112,8 @@ function FoundCards({
 }
 
 function ReviewButton({ model }: Pick<CardBrowserProps, 'model'>): VNode | null {
-  const [list, found] = [model.list.value, model.found.value];
+  const list = model.list.value;
+  const found = model.found.value;
   const action = useMemo(() => list && reviewAction(list, model.filter.value, found), [found]);
   if (!action) return null;
   // A phone has no room for the label's last word in this row.
@@ -124,7 +128,8 @@ function ReviewButton({ model }: Pick<CardBrowserProps, 'model'>): VNode | null 
 
 /** The top of a very long list, until all of it is read. */
 function FirstRows({ model, modules, onPress }: CardBrowserProps): VNode | null {
-  const [first, query] = [model.first.value, queryOfFilter(model.filter.value)];
+  const first = model.first.value;
+  const query = queryOfFilter(model.filter.value);
   if (first === null || model.error.value) return null;
   if (query !== '' && query !== '?from=mine') return <p class="quiet">Searching your cards…</p>;
   return (

@@ -40,7 +40,8 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
   const { modules } = data;
   const model = useWatched(createCardsModel);
   const { view, stayInList, openId, setOpenId } = useCardsAddress(model);
-  const [list, filter] = [model.list.value, model.filter.value];
+  const list = model.list.value;
+  const filter = model.filter.value;
   const decks = useMemo(
     () => [...conceptDecks(data), deeperDeck, writtenDeck, ...(list ? importDecks(list) : [])],
     [list],

@@ -9,7 +9,9 @@ import { crammable, handOverTicked, startsWithCore, TICKED_QUERY } from './cram-
 /** Crams the ticked cards while the learner is selecting, and otherwise those that the filter shows. */
 export function CramButton({ model }: { readonly model: CardsModel }) {
   const { navigation } = useServices();
-  const [list, filter, chosen] = [model.list.value, model.filter.value, model.chosen.value];
+  const list = model.list.value;
+  const filter = model.filter.value;
+  const chosen = model.chosen.value;
   const isSelecting = model.ticked.value !== null;
   const cards = list ? crammable(chosen, list.collection, isSelecting || filter.show === 'away') : [];
   if (isSelecting) {

@@ -21,7 +21,7 @@ import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { CardsFoot } from './cards-foot.tsx';
 import type { CardsModel } from './cards-model.ts';
-import css from './decks.module.css';
+import styles from './decks.module.css';
 import {
   type CardsData,
   conceptDecks,
@@ -47,9 +47,9 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
   const total = [...counts.values()].reduce((sum, { cards }) => sum + cards, 0);
   return (
     <>
-      <div class={css.decks} role="group" aria-label="Decks">
+      <div class={styles.decks} role="group" aria-label="Decks">
         <Rows>
-          {list ? <OwnDecks {...{ list, counts }} /> : <p class={`quiet ${css.loading}`}>Loading your decks…</p>}
+          {list ? <OwnDecks {...{ list, counts }} /> : <p class={`quiet ${styles.loading}`}>Loading your decks…</p>}
         </Rows>
         <ConceptTiles {...{ data, list, counts }} />
         <Rows>
@@ -60,7 +60,7 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
             </DeckRow>
           )}
           <LinkRow href={href(`/cards/${ALL_QUERY}`)}>
-            <b class={css.name}>Browse all cards </b>
+            <b class={styles.name}>Browse all cards </b>
             <span class="quiet">Search and filter{list && ` ${counted(total, 'card')}`}</span>
           </LinkRow>
         </Rows>
@@ -120,7 +120,7 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
             picture={<DrawingView drawing={deck.concept?.drawing} isDecorative />}
             title={deck.name}
             note={
-              <span class={css.standing}>
+              <span class={styles.standing}>
                 {labelOf(deck.concept?.id ?? '', counts.get(deck.id) ?? emptyDeck)}
                 <TodayBadge count={counts.get(deck.id)?.today ?? 0} />
               </span>
@@ -143,7 +143,7 @@ interface DeckRowProps {
 
 const DeckRow = ({ deck, today, children }: DeckRowProps): VNode => (
   <LinkRow href={href(pathOfDeck(deck))} end={today > 0 ? <TodayBadge count={today} /> : undefined}>
-    <b class={css.name}>
+    <b class={styles.name}>
       <bdi>{deck.name}</bdi>{' '}
     </b>
     <span class="quiet">{children}</span>
@@ -153,7 +153,7 @@ const DeckRow = ({ deck, today, children }: DeckRowProps): VNode => (
 function TodayBadge({ count }: { readonly count: number }): VNode | null {
   if (count === 0) return null;
   return (
-    <span class={css.badge}>
+    <span class={styles.badge}>
       <span class="hidden-text">, </span>
       {count} today
     </span>
@@ -168,7 +168,7 @@ function TodayActions({ list }: { readonly list: CardList }): VNode {
   }, [list]);
   if (action?.kind === 'review') {
     return (
-      <div class={css.actions}>
+      <div class={styles.actions}>
         <Button variant="go" href={href(action.path)}>
           {action.label}
         </Button>
@@ -179,9 +179,9 @@ function TodayActions({ list }: { readonly list: CardList }): VNode {
   const isReviewed = tasks.some(({ kind }) => kind === 'reviewDone');
   const state = isReviewed ? 'Today’s review is done' : 'Nothing to review now';
   return (
-    <div class={css.actions}>
+    <div class={styles.actions}>
       <p>
-        <b class={css.name}>{tasks.length > 0 && open.length === 0 ? 'Done for today' : state} </b>
+        <b class={styles.name}>{tasks.length > 0 && open.length === 0 ? 'Done for today' : state} </b>
         <span class="quiet">{coming || 'Read a section to add cards.'}</span>
       </p>
       {action && <Button href={href(action.path)}>{action.kind === 'more' ? STUDY_MORE.label : 'Cram'}</Button>}

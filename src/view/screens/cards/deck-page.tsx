@@ -21,7 +21,7 @@ import { CardsFoot } from './cards-foot.tsx';
 import type { CardsModel } from './cards-model.ts';
 import { DeckMenu } from './deck-menu.tsx';
 import { NameChoice } from './deck-renaming.tsx';
-import css from './decks.module.css';
+import styles from './decks.module.css';
 import type { CardsData, NamedDeck } from './named-decks.ts';
 import { SelectionBar } from './selection-bar.tsx';
 
@@ -36,7 +36,9 @@ interface DeckPageProps {
 
 /** One deck: its counts, one primary button and its cards. */
 export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageProps): VNode {
-  const [list, found, ticked] = [model.list.value, model.found.value, model.ticked.value];
+  const list = model.list.value;
+  const found = model.found.value;
+  const ticked = model.ticked.value;
   const [isMenuOpen, setMenuOpen] = useState(false);
   const todayFirst = useMemo(() => {
     const asked = new Set(list ? askedCards(list.collection).map(({ card }) => card) : []);
@@ -53,7 +55,7 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
       {deck?.imported && <NameChoice model={model} imported={deck.imported} />}
       {!list && model.first.value && <p class="quiet">Loading this deck…</p>}
       {list && deck && found.length > 0 && (
-        <div class={css.deck}>
+        <div class={styles.deck}>
           <DeckSummary {...{ deck, list }} listed={found.length} />
           <div class="stack">
             {ticked && <SelectionBar model={model} />}
@@ -97,14 +99,14 @@ function DeckSummary({ deck, list, listed }: DeckProps & { readonly listed: numb
   const { concept, imported } = deck;
   const shared = listed - cards;
   return (
-    <div class={css.summary}>
+    <div class={styles.summary}>
       {concept?.drawing && (
-        <div class={css.picture}>
+        <div class={styles.picture}>
           <DrawingView drawing={concept.drawing} />
         </div>
       )}
       <Rows>
-        <ul class={css.counts} aria-label="Counts">
+        <ul class={styles.counts} aria-label="Counts">
           {Object.entries({ today, started, [nounFor(cards, 'card')]: cards }).map(([name, count]) => (
             <li key={name}>
               <b>{count}</b> <span class="quiet">{name}</span>
@@ -112,7 +114,7 @@ function DeckSummary({ deck, list, listed }: DeckProps & { readonly listed: numb
           ))}
         </ul>
         {shared > 0 && (
-          <p class={`quiet ${css.shared}`}>
+          <p class={`quiet ${styles.shared}`}>
             Plus {counted(shared, 'card')} that an older deck also has. Shared cards are counted and reviewed there.
           </p>
         )}
@@ -128,7 +130,7 @@ function UpdateRow({ imported: { id, label } }: { readonly imported: Import }): 
   return (
     <LinkRow href={href(`/cards/import/?update=${id}`)}>
       Update from a file{' '}
-      <span class={`quiet ${css.file}`}>
+      <span class={`quiet ${styles.file}`}>
         <bdi>{nameInLabel(label)}</bdi>
         {date && `, imported ${isoDateWords(date)}`}
       </span>
@@ -137,14 +139,15 @@ function UpdateRow({ imported: { id, label } }: { readonly imported: Import }): 
 }
 
 function DeckActions({ model, list, deck: { concept } }: DeckProps & { readonly model: CardsModel }): VNode | null {
-  const [filter, found] = [model.filter.value, model.found.value];
+  const filter = model.filter.value;
+  const found = model.found.value;
   const [primary, cram] = useMemo(() => {
     const cramming = cramAction(list, filter, found);
     return [concept ? conceptAction(concept, list, filter) : (reviewAction(list, filter, found) ?? cramming), cramming];
   }, [found]);
   if (!primary) return null;
   return (
-    <div class={css.actions}>
+    <div class={styles.actions}>
       {cram && primary.kind !== 'cram' && <Button href={href(cram.path)}>Cram</Button>}
       <Button variant="go" href={href(primary.path)}>
         {primary.label}

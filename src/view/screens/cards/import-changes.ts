@@ -66,7 +66,8 @@ export function importsByFile({ keys, order }: Import, { own }: CardList): reado
 
 /** If the deck has a stored name, its parts keep that name and are numbered. */
 export function splitOf(whole: Import, list: CardList): CardChange {
-  const [name, parts] = [importName(whole, list), importsByFile(whole, list)];
+  const name = importName(whole, list);
+  const parts = importsByFile(whole, list);
   const named = whole.names.length > 0 ? parts : [];
   return {
     label: 'Split',

@@ -1,6 +1,6 @@
 import type { ConceptPages, ModuleSummary } from '#content/compiled.ts';
 import { QuestionsTable } from '#view/features/questions/questions-table.tsx';
-import css from '#view/features/reading/key-card.module.css';
+import styles from '#view/features/reading/key-card.module.css';
 import { KeyCard } from '#view/features/reading/key-card.tsx';
 
 export interface ConceptsData extends Pick<ConceptPages, 'concepts' | 'questions'> {
@@ -10,7 +10,7 @@ export interface ConceptsData extends Pick<ConceptPages, 'concepts' | 'questions
 /** The cards of all key concepts and the table of questions, as one handout. */
 export function PrintedCards({ concepts, questions, modules }: ConceptsData) {
   return (
-    <div class={css.sheets}>
+    <div class={styles.sheets}>
       <h1>Key concepts</h1>
       {concepts
         .filter(({ isKey }) => isKey)

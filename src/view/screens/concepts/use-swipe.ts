@@ -16,9 +16,11 @@ export function useSwipe(turn: (by: number) => void): SwipeHandlers {
       start.current = isZooming || Math.min(x, innerWidth - x) < EDGE_PX ? null : { x, y };
     },
     onTouchEnd: ({ changedTouches }) => {
-      const [from, to] = [start.current, changedTouches[0]];
+      const from = start.current;
+      const to = changedTouches[0];
       if (!from || !to || getSelection()?.isCollapsed === false) return;
-      const [across, down] = [to.clientX - from.x, to.clientY - from.y];
+      const across = to.clientX - from.x;
+      const down = to.clientY - from.y;
       if (Math.abs(across) > Math.max(LEAST_SWIPE_PX, 2 * Math.abs(down))) turn(-Math.sign(across));
     },
   };

@@ -61,7 +61,8 @@ export function differencesOf(
 ): readonly Difference[] {
   const chosen = chosenSettingIds(design, before, alternative);
   return design.model.settings.flatMap((setting) => {
-    const [yours, other] = [choiceLabel(setting, before), choiceLabel(setting, alternative.settings)];
+    const yours = choiceLabel(setting, before);
+    const other = choiceLabel(setting, alternative.settings);
     if (other === undefined || other === yours || setting.operating) return [];
     return { setting, yours, other, isAssumed: yours === undefined && !chosen.includes(setting.id) };
   });

@@ -94,7 +94,8 @@ export function faultList(faults: readonly FaultKind[]): string {
 
 /** Answers the question in a badge. A lost zone is named if it takes fewer faults than single servers do. */
 export function countLabel({ servers, zone }: DesignAnswer): string {
-  const [count, withZone] = [countOf(servers), countOf(zone)];
+  const count = countOf(servers);
+  const withZone = countOf(zone);
   if (withZone < count) return withZone === 1 ? 'Yes, 1 zone' : `Takes a zone + ${withZone - 1}`;
   if (servers === null) return 'Not found';
   return ['Yes, without a fault', 'Yes, 1 fault'][count] ?? `Takes ${count} faults`;

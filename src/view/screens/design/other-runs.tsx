@@ -3,7 +3,7 @@ import type { DesignAnswer, Finding } from '#simulation/design/answers.ts';
 import type { DesignModel, SetUp } from '#simulation/design/model.ts';
 import { findingPath, namedFinding, type FindingName } from '#simulation/design/paths.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import css from './design-run.module.css';
+import styles from './design-run.module.css';
 import { faultList } from './finding-words.ts';
 
 interface NamedRun {
@@ -33,7 +33,7 @@ export function otherRunsOf(answer: DesignAnswer, shown: Finding): readonly Name
 
 export function OtherRuns({ model, setUp, runs }: OtherRunsProps): VNode {
   return (
-    <p class={css.links}>
+    <p class={styles.links}>
       {runs.map(({ name, finding }, index) => (
         <a key={index} href={href(findingPath(model, setUp, name))}>
           With {faultList(finding.faults)}

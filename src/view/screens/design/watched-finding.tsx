@@ -5,7 +5,7 @@ import type { SettingValues, SetUp } from '#simulation/design/model.ts';
 import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
 import { useRunPlayer, type RunPlayer } from '#view/figures/player/use-run-player.ts';
 import { setUpPath } from '#simulation/design/paths.ts';
-import css from './design-run.module.css';
+import styles from './design-run.module.css';
 import { cardOfFinding } from './finding-card.ts';
 import { FindingPlayer, FindingSteps, spokenStep } from './finding-player.tsx';
 import {
@@ -102,7 +102,7 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
         <WithCode text={[design.page.title, ...settingLines(design.model, setUp)].join(' · ')} />.{' '}
         {ruledOutWords(setUp)}
       </p>
-      <p class={css.links}>
+      <p class={styles.links}>
         <RecordLink {...{ design, setUp, id, finding }} />
       </p>
     </>
@@ -120,7 +120,7 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
             {saved}
           </Notice>
         )}
-        <p class={`${css.links} ${css.underBoard}`}>
+        <p class={`${styles.links} ${styles.underBoard}`}>
           {lesson && <a href={href(lesson.path)}>See the lesson: {lesson.title}</a>}
           {runs.length > 0 && (
             <button type="button" class={layout.opener} onClick={() => setOpen('others')}>
@@ -132,7 +132,7 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
           </button>
         </p>
         {isSplit && (
-          <section class={`stack ${css.overview}`}>
+          <section class={`stack ${styles.overview}`}>
             <h2>{headline}</h2>
             {overview}
           </section>

@@ -35,7 +35,8 @@ interface ControlsProps {
 /** What moves the run. A paused run is in the reader’s hands, and continues from wherever they leave it. */
 export function Controls(props: ControlsProps): VNode {
   const { model, hasMotion } = props;
-  const [isPlaying, isIntro] = [model.isPlaying.value, model.isIntro.value];
+  const isPlaying = model.isPlaying.value;
+  const isIntro = model.isIntro.value;
   const run = model.progress.value?.run;
   /** Whether nothing is left to happen, and nothing to be shown again either. */
   const isOver = run?.hasEnded() === true && model.cursor.value === run.kept().length - 1;
@@ -48,7 +49,8 @@ export function Controls(props: ControlsProps): VNode {
       command();
       announce(textOf(model));
     };
-  const [back, next] = [announced(model.previousEvent), announced(model.nextEvent)];
+  const back = announced(model.previousEvent);
+  const next = announced(model.nextEvent);
   const start = announced(() => model.change(model.settings.peek()));
   const toggle = (): void => runOrPause(model);
   useShortcuts({

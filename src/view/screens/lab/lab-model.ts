@@ -66,7 +66,8 @@ function chooseProtocol(state: LabState, protocol: string): void {
 
 /** What led to the moment that is looked at. */
 function pastHere({ progress, looked }: LabState): Past {
-  const [run, index] = [progress.peek()?.run, looked.peek()];
+  const run = progress.peek()?.run;
+  const index = looked.peek();
   return (index === null ? run?.past() : run?.kept()[index]?.past) ?? nothingYet;
 }
 

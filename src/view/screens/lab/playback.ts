@@ -41,7 +41,8 @@ export function createPlayback(state: LabState) {
     step: (): void => {
       const index = looked.peek();
       if (index !== null) return seek(index + 1);
-      const [run, end] = [progress.peek()?.run, endOfQuestion(state)];
+      const run = progress.peek()?.run;
+      const end = endOfQuestion(state);
       if (end === Infinity || run?.isDue(end)) run?.step();
       else run?.advance(end, () => true);
       noteAnswer(state);
@@ -145,7 +146,8 @@ function endOfQuestion({ asked }: LabState): number {
 
 /** Shows the answer if the run has come far enough, and returns whether it has. */
 function noteAnswer(state: LabState): boolean {
-  const [question, run] = [state.asked.peek(), state.progress.peek()?.run];
+  const question = state.asked.peek();
+  const run = state.progress.peek()?.run;
   if (!question || !run || run.now() < endOfQuestion(state) || run.isDue(run.now())) return false;
   state.asked.value = { ...question, isAnswered: true };
   return true;

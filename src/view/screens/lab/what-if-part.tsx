@@ -67,7 +67,8 @@ interface WhatIfPartProps {
 
 /** The question that is being asked. Its answer makes way for the narration when the reader takes the run further. */
 export function WhatIfPart({ model, hasMotion, onLeft }: WhatIfPartProps) {
-  const [asked, own] = [model.asked.value, model.own.value];
+  const asked = model.asked.value;
+  const own = model.own.value;
   if (model.progress.value === null || asked === null || (asked.isAnswered && !isAtAnswer(model))) return null;
   const guess = (option: string, isAtOnce = false) => model.guess(option, hasMotion && !isAtOnce);
   return (

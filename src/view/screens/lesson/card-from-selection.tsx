@@ -60,7 +60,8 @@ function selectedRange(): Range | null {
 
 function taskOf(range: Range, module: string, section: string): CardTask {
   const paragraph = paragraphOf(range) ?? document.body;
-  const [before, after] = [new Range(), new Range()];
+  const before = new Range();
+  const after = new Range();
   before.selectNodeContents(paragraph);
   before.setEnd(range.startContainer, range.startOffset);
   after.selectNodeContents(paragraph);

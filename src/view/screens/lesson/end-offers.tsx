@@ -17,7 +17,7 @@ import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 import { TextBlock } from './text-block.tsx';
-import css from './lesson-end.module.css';
+import styles from './lesson-end.module.css';
 import type { LessonModel } from './lesson-model.ts';
 import { missedSteps, stepsToRepeat } from './lesson-moves.ts';
 import { ASK_ID, conceptsEnding, ONE_PAGE_ID, pathOf, unplayedSteps, type LessonData } from './lesson-places.ts';
@@ -37,7 +37,7 @@ export function EndOffers(props: EndProps) {
   const toRepeat = stepsToRepeat(state).length;
   const repeatTitle = missedSteps(state).length === toRepeat ? 'Retry what you missed' : 'Try again on your own';
   return (
-    <div class={`box lines ${css.offers}`}>
+    <div class={`box lines ${styles.offers}`}>
       {toRepeat > 0 && offer(repeatTitle, counted(toRepeat, 'step'), model.repeatMissed)}
       {isArticle(state.section) && offer('Back to the article', '', () => model.goTo(0))}
       <GoDeeper {...props} />
@@ -46,7 +46,7 @@ export function EndOffers(props: EndProps) {
 }
 
 const offer = (title: string, amount: string, onClick: () => void) => (
-  <button type="button" class={css.offer} onClick={onClick}>
+  <button type="button" class={styles.offer} onClick={onClick}>
     <span>{title}</span>
     <span class="quiet">
       {WORD_GAP}

@@ -9,7 +9,7 @@ import { useDay } from '#view/features/day/use-day.ts';
 import { AheadButton, StopButton, wayAfterSection, type WayOn } from '#view/features/day/way-on.tsx';
 import { EndOffers, type EndProps } from './end-offers.tsx';
 import { EndingCards, HandedOver } from './handed-over.tsx';
-import css from './lesson-end.module.css';
+import styles from './lesson-end.module.css';
 import { conceptsEnding, type LessonData } from './lesson-places.ts';
 import { findOfferedPuzzle, PuzzleOffer } from './puzzle-offer.tsx';
 import { UndoRecall } from './recall-prompts.tsx';
@@ -45,7 +45,7 @@ export function LessonEnd(props: Omit<EndProps, 'day'>) {
 function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
   useEffect(() => announce('Section marked as known.'), []);
   return (
-    <div class={css.skipped}>
+    <div class={styles.skipped}>
       <p>You marked this section as known.</p>
       <Button variant="quiet" onClick={onUndo}>
         Undo and read it

@@ -6,7 +6,7 @@ import { findOpenGoal, puzzleProgress } from '#study/progress/course/puzzle-prog
 import { href } from '#device/services/device/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import css from './lesson-end.module.css';
+import styles from './lesson-end.module.css';
 import type { LessonModel } from './lesson-model.ts';
 import type { LessonData } from './lesson-places.ts';
 
@@ -36,7 +36,7 @@ export function PuzzleOffer({ link, day, model }: PuzzleOfferProps): VNode {
   const { id, title, tile } = link;
   const puzzle = day?.puzzles.find((each) => each.id === id);
   return (
-    <div class={css.puzzle} style={day === undefined ? { visibility: 'hidden' } : undefined}>
+    <div class={styles.puzzle} style={day === undefined ? { visibility: 'hidden' } : undefined}>
       <Tile
         href={href(buildPuzzlePath(link, model))}
         picture={<DrawingView drawing={tile?.drawing} isDecorative />}

@@ -35,7 +35,8 @@ export function StepBar({ model, turnPage }: StepBarProps) {
       go: () => model.goTo(index),
     };
   });
-  const [main, extra] = [stops.slice(0, section.mainSteps), stops.slice(section.mainSteps)];
+  const main = stops.slice(0, section.mainSteps);
+  const extra = stops.slice(section.mainSteps);
   const isOpen = typeof at !== 'number';
   const end: Stop = { name: 'Go to wrap-up', isSquare: true, isLit: hasEnded(state), isOpen, go: model.goToEnd };
   const row = isInExtra ? [end, ...extra] : [...main, end];

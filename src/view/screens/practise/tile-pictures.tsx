@@ -4,10 +4,10 @@ import { canvas } from '#view/ui/drawing/canvas.ts';
 import { pointsAround } from '#view/ui/drawing/geometry.ts';
 import { Node } from '#view/ui/drawing/parts.tsx';
 import type { Hue } from '#view/ui/styles/hue.ts';
-import css from './practise-screen.module.css';
+import styles from './practise-screen.module.css';
 
 const Canvas = ({ children }: { readonly children: ComponentChildren }) => (
-  <svg class={`${canvas} ${css.picture}`} viewBox="0 0 160 100">
+  <svg class={`${canvas} ${styles.picture}`} viewBox="0 0 160 100">
     {children}
   </svg>
 );
@@ -20,11 +20,11 @@ export const CardsPicture = ({ today }: { readonly today: number }) => (
     ))}
     <g transform="rotate(3 70 90)">
       {today > 0 ? (
-        <text class={css.count} x="82" y="48">
+        <text class={styles.count} x="82" y="48">
           {today}
         </text>
       ) : (
-        <path class={css.lines} d="M58 41h48M58 55h30" />
+        <path class={styles.lines} d="M58 41h48M58 55h30" />
       )}
     </g>
   </Canvas>
@@ -45,8 +45,8 @@ export function ChecksPicture({ checks }: { readonly checks: readonly CheckLine[
       {checks.map(({ hue, share, isPassed }, index) => (
         <g key={index} data-hue={hue} transform={`translate(0 ${50 + gap * (index - (checks.length - 1) / 2)})`}>
           <Node at={[36, 0]} size="small" state={isPassed ? 'filled' : undefined} />
-          <path class={css.track} d="M56 0h72" />
-          {share > 0 && <path class={css.score} d={`M56 0h${72 * share}`} />}
+          <path class={styles.track} d="M56 0h72" />
+          {share > 0 && <path class={styles.score} d={`M56 0h${72 * share}`} />}
         </g>
       ))}
     </Canvas>
@@ -75,7 +75,7 @@ export const ConceptsPicture = ({ rows }: { readonly rows: readonly ConceptRow[]
       const xOf = (index: number): number => (160 * (index + 1)) / (areBegun.length + 1);
       return (
         <g key={row} data-hue={hue}>
-          {areBegun.length > 1 && <path class={css.lines} d={`M${xOf(0)} ${y}H${xOf(areBegun.length - 1)}`} />}
+          {areBegun.length > 1 && <path class={styles.lines} d={`M${xOf(0)} ${y}H${xOf(areBegun.length - 1)}`} />}
           {areBegun.map((isBegun, index) => (
             <Node key={index} at={[xOf(index), y]} size="small" state={isBegun ? 'filled' : undefined} />
           ))}

@@ -45,7 +45,8 @@ const storedPath = (game: Game, round: ProvenRound): readonly ExplainedStep[] =>
 function movesOf(game: Game, { parts }: ProvenRound, path: MovePath) {
   const { states, moves } = replayAll(game.system, path).replay;
   return moves.map((move, index) => {
-    const [before, after] = [states[index], states[index + 1]];
+    const before = states[index];
+    const after = states[index + 1];
     const reached = parts.filter(({ when }) => testOf(when, game)(after) && !testOf(when, game)(before));
     const step: ExplainedStep = {
       move: game.say(before, move),

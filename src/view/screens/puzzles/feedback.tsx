@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import row from '#view/ui/answers/option-row.module.css';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import css from './feedback.module.css';
+import styles from './feedback.module.css';
 
 interface FeedbackProps {
   /** `undefined` is neutral. */
@@ -11,7 +11,7 @@ interface FeedbackProps {
 
 /** A result that belongs to no option, in the box of a judged option. */
 export const Feedback = ({ isRight, children }: FeedbackProps): VNode => (
-  <div class={`${row.box} ${row.row} ${css.feedback}`} data-right={isRight}>
+  <div class={`${row.box} ${row.row} ${styles.feedback}`} data-right={isRight}>
     <div>
       {isRight !== undefined && <Icon name={isRight ? 'check' : 'cross'} />}
       {children}

@@ -70,7 +70,8 @@ function useIsFolded(section: { readonly current: HTMLElement | null }, canFold:
   const board = () => section.current?.parentElement?.querySelector('[data-table]');
   /** Measured with the whole goal on the screen, so that the answer does not depend on whether it is folded now. */
   const isCrowded = (): boolean => {
-    const [goal, cards] = [section.current, board()];
+    const goal = section.current;
+    const cards = board();
     if (!goal || !cards) return false;
     goal.toggleAttribute('data-measured', true);
     // Its scroll height would include the nodes, which still stand where they stood with the folded goal.

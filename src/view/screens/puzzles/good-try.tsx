@@ -3,7 +3,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { BoardFoot } from './board-foot.tsx';
-import css from './claiming.module.css';
+import styles from './claiming.module.css';
 import { Goal } from './goal.tsx';
 import type { StageProps } from './stage-props.ts';
 import { PlayedRun } from './stored-run.tsx';
@@ -22,7 +22,7 @@ export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched 
     <>
       <Goal round={round} note="Here’s an example attempt." />
       <div
-        class={css.played}
+        class={styles.played}
         data-diagram="board"
         ref={run}
         role="group"

@@ -10,7 +10,7 @@ import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import css from './playing.module.css';
+import styles from './playing.module.css';
 import { countWords } from './round-foot.tsx';
 import { RunHistory } from './run-history.tsx';
 import { ShareLink } from './share-link.tsx';
@@ -47,7 +47,8 @@ export function MoreDialog({ allMoves, onClose, ...stage }: MoreDialogProps): VN
 
 /** After a mistake, the footer's button goes all the way back to it, which is too far for a player who has kept playing. */
 function UndoAfterMistake({ model, attempt, onClose }: StageProps & Pick<MoreDialogProps, 'onClose'>): VNode | null {
-  const [loss, last] = [lossIn(attempt), attempt.taps.at(-1)];
+  const loss = lossIn(attempt);
+  const last = attempt.taps.at(-1);
   if (!loss || !last || last.from <= loss.from) return null;
   const undo = (): void => {
     model.apply({ kind: 'goBack', length: last.from });
@@ -68,7 +69,7 @@ function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose 
     onClose();
   };
   return (
-    <div class={css.singleMoves} role="group" aria-label="Single moves">
+    <div class={styles.singleMoves} role="group" aria-label="Single moves">
       <h3>Single moves</h3>
       {allMoves.length === 0 && <p class="quiet">No move is possible.</p>}
       {allMoves.map(({ index, sentence }) => (

@@ -32,7 +32,8 @@ const FIRST_ACTION = 1000;
 export function useRoundBoard({ model, roundInPlay, attempt }: StageProps, hint: Choice | undefined): RoundBoard {
   const { game, round } = roundInPlay;
   const { replay } = attempt.play;
-  const [state, guide] = [lastState(replay), guideAfter(roundInPlay, replay.indexes)];
+  const state = lastState(replay);
+  const guide = guideAfter(roundInPlay, replay.indexes);
   const shown = hint && indexOf(hint, guide);
   const offer = useMemo(() => roundOffer(roundInPlay, guide, state, shown), [replay, shown]);
   // A guide has its own bundles.

@@ -12,7 +12,7 @@ import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
-import css from './update-notes.module.css';
+import styles from './update-notes.module.css';
 
 interface UpdateNotesProps {
   readonly notes: readonly UpdateNote[];
@@ -35,13 +35,13 @@ function NotesPanel({ notes, retiredCount }: UpdateNotesProps & { readonly retir
     dismissUpdateNotes(notes);
   };
   return (
-    <section class={css.panel} ref={panel} aria-labelledby={headingId} data-print="no">
+    <section class={styles.panel} ref={panel} aria-labelledby={headingId} data-print="no">
       <h2 id={headingId}>What’s new</h2>
       {notes.map(({ id, text }) => (
         <Prose key={id} as="p" text={text} />
       ))}
       {retiredCount > 0 && (
-        <a class={css.retired} href={href(RETIRED_CARDS_PATH)}>
+        <a class={styles.retired} href={href(RETIRED_CARDS_PATH)}>
           See {counted(retiredCount, 'retired card')}
         </a>
       )}

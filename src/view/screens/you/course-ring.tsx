@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { moduleProgress } from '#study/progress/course/module-progress.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
-import css from './course-ring.module.css';
+import styles from './course-ring.module.css';
 
 const RADIUS = 31;
 const LENGTH = 2 * Math.PI * RADIUS;
@@ -28,7 +28,7 @@ export function CourseRing({
   if (parts.length === 0) return null;
   const perStep = LENGTH / sum('all');
   return (
-    <svg class={css.ring} viewBox="-36 -36 72 72" aria-hidden>
+    <svg class={styles.ring} viewBox="-36 -36 72 72" aria-hidden>
       {parts.map(({ hue, all, done }, index) => {
         const arc = Math.max(0, all * perStep - (parts.length > 1 ? GAP : 0));
         const start = sum('all', index) * perStep + GAP / 2;

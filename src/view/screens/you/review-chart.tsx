@@ -3,9 +3,12 @@ import { dateWords, dayWords } from '#view/features/words/date-words.ts';
 import type { ReviewedDay } from '#study/progress/memory/review-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import chart from '#view/ui/charts/chart.module.css';
-import css from './review-chart.module.css';
+import styles from './review-chart.module.css';
 
-const [LEFT, RIGHT, TOP, BASE] = [28, 320, 10, 100];
+const LEFT = 28;
+const RIGHT = 320;
+const TOP = 10;
+const BASE = 100;
 
 interface ReviewChartProps {
   readonly days: readonly ReviewedDay[];
@@ -15,7 +18,8 @@ interface ReviewChartProps {
 /** A bar for each day, with the missed cards hollow on top of the recalled ones. At least one day must have an answer. */
 export function ReviewChart({ days, today }: ReviewChartProps): VNode {
   const sum = (key: 'recalled' | 'missed'): number => days.reduce((total, day) => total + day[key], 0);
-  const [recalled, missed] = [sum('recalled'), sum('missed')];
+  const recalled = sum('recalled');
+  const missed = sum('missed');
   const percent = Math.min(Math.round((100 * recalled) / (recalled + missed)), missed > 0 ? 99 : 100);
   return (
     <div class={`stack tight ${chart.chart}`}>
@@ -23,13 +27,13 @@ export function ReviewChart({ days, today }: ReviewChartProps): VNode {
         You recalled <b class="unbroken">{percent} %</b> of the cards you were asked in the last {days.length} days.
       </p>
       <Bars days={days} today={today} />
-      <p class={`quiet ${css.legend}`}>
+      <p class={`quiet ${styles.legend}`}>
         <span>
-          <i class={css.recalled} />
+          <i class={styles.recalled} />
           {recalled} recalled{' '}
         </span>
         <span>
-          <i class={css.missed} />
+          <i class={styles.missed} />
           {missed} missed{' '}
         </span>
       </p>
@@ -47,7 +51,8 @@ export function ReviewChart({ days, today }: ReviewChartProps): VNode {
 
 function Bars({ days, today }: ReviewChartProps): VNode {
   const most = Math.max(...days.map(({ recalled, missed }) => recalled + missed));
-  const [pitch, unit] = [(RIGHT - LEFT) / days.length, (BASE - TOP) / most];
+  const pitch = (RIGHT - LEFT) / days.length;
+  const unit = (BASE - TOP) / most;
   return (
     <svg viewBox={`0 0 ${RIGHT} ${BASE + 20}`} aria-hidden>
       <path class={chart.grid} d={`M${LEFT} ${TOP}H${RIGHT}`} />
@@ -56,10 +61,10 @@ function Bars({ days, today }: ReviewChartProps): VNode {
         return (
           <g key={day}>
             {missed > 0 && (
-              <rect class={css.missed} {...column} y={BASE - unit * (recalled + missed)} height={unit * missed} />
+              <rect class={styles.missed} {...column} y={BASE - unit * (recalled + missed)} height={unit * missed} />
             )}
             {recalled > 0 && (
-              <rect class={css.recalled} {...column} y={BASE - unit * recalled} height={unit * recalled} />
+              <rect class={styles.recalled} {...column} y={BASE - unit * recalled} height={unit * recalled} />
             )}
           </g>
         );

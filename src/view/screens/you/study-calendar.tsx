@@ -7,7 +7,7 @@ import type { DayRow } from '#study/progress/projections/rows.ts';
 import { WEEK_DAYS } from '#study/planner/rhythm.ts';
 import { localDateOf, type StudyDay } from '#study/scheduling/study-day.ts';
 import { dateWords, monthName, weekdayName } from '#view/features/words/date-words.ts';
-import css from './study-calendar.module.css';
+import styles from './study-calendar.module.css';
 
 const MOST_WEEKS = 5;
 /** Study day 0 was a Thursday. */
@@ -30,7 +30,7 @@ export function StudyCalendar({
   const monthOf = (monday: StudyDay): string => monthName(Math.min(monday + WEEK_DAYS - 1, today));
   const isNewMonth = (monday: StudyDay): boolean => monday === start || monthOf(monday) !== monthOf(monday - WEEK_DAYS);
   return (
-    <section class={css.calendar}>
+    <section class={styles.calendar}>
       <div>
         <h2>{counted(studied.size, 'day')} of study in total</h2>
         <p class="quiet">
@@ -38,7 +38,7 @@ export function StudyCalendar({
           {first < start && ` · last ${MOST_WEEKS} weeks shown`}
         </p>
       </div>
-      <div class={css.days} role="img" aria-label={datesWords(shown.filter((day) => studied.has(day)))}>
+      <div class={styles.days} role="img" aria-label={datesWords(shown.filter((day) => studied.has(day)))}>
         <small />
         {shown.slice(0, WEEK_DAYS).map((day) => (
           <b key={day}>{weekdayName(day).charAt(0)}</b>

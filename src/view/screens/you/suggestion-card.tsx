@@ -6,7 +6,7 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { comingWords, moreDueWords } from '#view/features/day/left-words.ts';
-import css from './suggestion-card.module.css';
+import styles from './suggestion-card.module.css';
 import type { Suggestion } from './suggestion.ts';
 
 interface SuggestionCardProps {
@@ -21,9 +21,9 @@ interface SuggestionCardProps {
 export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps): VNode | null {
   if (!suggestion && !day?.isDone) return null;
   return (
-    <section class={`lines ${css.card}`} aria-label="What to do next" data-hue={moduleOf(suggestion, day)?.hue}>
+    <section class={`lines ${styles.card}`} aria-label="What to do next" data-hue={moduleOf(suggestion, day)?.hue}>
       {day?.isDone && (
-        <div class={css.done}>
+        <div class={styles.done}>
           <Icon name="check" />
           <b>Done for today </b>
           {day.left.due > 0 && <p class="quiet">{moreDueWords(day.left.due)}</p>}
@@ -31,7 +31,7 @@ export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps)
         </div>
       )}
       {suggestion && (
-        <div class={css.suggestion}>
+        <div class={styles.suggestion}>
           <div>
             {!suggestion.isWarning && <p class="kicker">{suggestion.redoIn ? 'Worth redoing' : 'Up next'} </p>}
             <h2 data-warning={suggestion.isWarning}>{suggestion.title} </h2>
@@ -43,7 +43,7 @@ export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps)
         </div>
       )}
       {fading > 0 && !suggestion?.isWarning && (
-        <p class={`quiet ${css.fading}`}>
+        <p class={`quiet ${styles.fading}`}>
           {counted(fading, 'concept is', 'concepts are')} still fading, and will recover as you recall the cards.
         </p>
       )}

@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { WORD_GAP } from '#view/ui/text/word-gap.ts';
-import css from './option-row.module.css';
+import styles from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 
 interface AnsweredOptionsProps {
@@ -16,7 +16,7 @@ interface AnsweredOptionsProps {
 /** The options after the answer. They show what was chosen, what is right, and why. */
 export function AnsweredOptions({ options, chosen, right, chosenNote, labelledBy }: AnsweredOptionsProps): VNode {
   return (
-    <ul class={css.rows} aria-labelledby={labelledBy}>
+    <ul class={styles.rows} aria-labelledby={labelledBy}>
       {options.map(({ id, text, why }) => (
         <AnsweredRow
           key={id}
@@ -43,7 +43,7 @@ export function AnsweredRow({ text, isRight, why, note }: AnsweredRowProps): VNo
   );
   return (
     <OptionRow as="li" isRight={isRight} why={reason}>
-      <div class={css.head}>
+      <div class={styles.head}>
         <OptionText text={[text, WORD_GAP]} isRight={isRight} />
       </div>
     </OptionRow>

@@ -1,5 +1,5 @@
 import { AnsweredRow } from './answered-options.tsx';
-import css from './option-row.module.css';
+import styles from './option-row.module.css';
 import type { AnswerOption } from './option-row.tsx';
 
 interface AnsweredStepsProps {
@@ -15,7 +15,7 @@ interface AnsweredStepsProps {
  */
 export function AnsweredSteps({ steps, order, right }: AnsweredStepsProps) {
   return (
-    <ol class={css.rows}>
+    <ol class={styles.rows}>
       {right.map((id, index) => {
         const position = order.indexOf(id);
         const isRight = position === index;

@@ -1,7 +1,7 @@
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import blank from './choice-blank.module.css';
-import css from '#view/ui/controls/select.module.css';
+import styles from '#view/ui/controls/select.module.css';
 import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 
 interface BlankProps {
@@ -59,7 +59,7 @@ export function ChoiceBlank({ label, number, options, chosen, onChoose }: Choice
         </span>
       )}
       <select
-        class={css.select}
+        class={styles.select}
         aria-label={label}
         data-chosen={chosen}
         value={chosen ?? ''}

@@ -2,7 +2,7 @@ import type { Grade } from '#study/scheduling/memory.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import css from './grades.module.css';
+import styles from './grades.module.css';
 
 interface GradesProps {
   /** When the card returns, in words: "in 9 days". */
@@ -33,9 +33,9 @@ export function Grades({ due, onGrade, isOff = false }: GradesProps) {
   const hasKeys = shortcutsEnabled.value;
   useShortcuts(digitKeys(pairs.flat(), ({ grade }) => onGrade(grade)));
   return (
-    <div class={`buttons ${css.grades}`} data-whole role="group" aria-label="How well did you know it?">
+    <div class={`buttons ${styles.grades}`} data-whole role="group" aria-label="How well did you know it?">
       {pairs.map((pair, index) => (
-        <div key={index} class={css.pair}>
+        <div key={index} class={styles.pair}>
           {pair.map(({ grade, word, key }) => (
             <Button
               key={grade}
@@ -44,14 +44,14 @@ export function Grades({ due, onGrade, isOff = false }: GradesProps) {
               isOff={isOff}
               shortcut={hasKeys ? key : undefined}
             >
-              <span class={css.grade}>
+              <span class={styles.grade}>
                 <span>{word}</span>{' '}
                 <small>
                   {due[grade].startsWith('in ') && <span class="hidden-text">in </span>}
                   {due[grade].replace(/^in /, '')}
                 </small>
                 {hasKeys && (
-                  <kbd class={css.key} aria-hidden="true">
+                  <kbd class={styles.key} aria-hidden="true">
                     {key}
                   </kbd>
                 )}

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import css from './match-columns.module.css';
+import styles from './match-columns.module.css';
 import optionCss from './option-row.module.css';
 
 type Side = 'left' | 'right';
@@ -39,7 +39,7 @@ export function MatchColumns({ cards, matches, onMatch }: MatchColumnsProps) {
     announce(`${textOf('left', left)}: ${textOf('right', right)}. ${pairs.length} of ${cards.left.length} matched.`);
   };
   const column = (side: Side, other: Side) => (
-    <div class={css.side} role="group" aria-label={sideNames[side]}>
+    <div class={styles.side} role="group" aria-label={sideNames[side]}>
       {cards[side].map(({ id, text }) => {
         const pair = joined.find((each) => each[side] === id);
         const partner = pair?.[other];
@@ -64,9 +64,9 @@ export function MatchColumns({ cards, matches, onMatch }: MatchColumnsProps) {
     </div>
   );
   return (
-    <div class={css.columns}>
+    <div class={styles.columns}>
       {column('left', 'right')}
-      <svg class={css.lines} aria-hidden="true">
+      <svg class={styles.lines} aria-hidden="true">
         {joined.map(({ left, right }) => (
           <g key={left} data-pair={colourOf(left)}>
             <circle cy={middleOf('left', left)} r="2.5" />

@@ -3,7 +3,7 @@ import { useId } from 'preact/hooks';
 import { AnsweredOptions } from './answered-options.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { MatchColumns } from './match-columns.tsx';
-import css from './option.module.css';
+import styles from './option.module.css';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
 
 export interface MatchPair {
@@ -71,7 +71,7 @@ function AnsweredPair({ pair, chosen, rightOf }: AnsweredPairProps) {
   const right = { id: pair.id, text: pair.right, why: pair.why };
   const isMissed = chosen !== undefined && chosen !== pair.id;
   return (
-    <li class={classNames('stack', css.answeredPair)}>
+    <li class={classNames('stack', styles.answeredPair)}>
       <b id={id}>{pair.left}</b>
       <AnsweredOptions
         labelledBy={id}

@@ -3,7 +3,7 @@ import { useId } from 'preact/hooks';
 import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import row from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
-import css from './option.module.css';
+import styles from './option.module.css';
 import { FoldedOptions } from './other-options.tsx';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
 
@@ -52,7 +52,7 @@ export function Choices({ type, options, chosen, onChoose, right, hasKeys, onSub
         <div class={row.rows}>
           {options.map(({ id, text, isRight }, index) => (
             <OptionRow key={id} isRight={isRight}>
-              <label class={`${row.head} ${css.choice}`}>
+              <label class={`${row.head} ${styles.choice}`}>
                 <input type={type} name={name} value={id} checked={chosen.includes(id)} onChange={() => onChoose(id)} />
                 <OptionText text={text} isRight={isRight} digit={hasKeys ? index + 1 : undefined} />
               </label>

@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { KeyHint } from '#view/ui/controls/key-hint.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import css from './option-row.module.css';
+import styles from './option-row.module.css';
 
 export interface AnswerOption {
   readonly id: string;
@@ -20,9 +20,9 @@ interface OptionRowProps extends Pick<AnswerOption, 'isRight' | 'why'> {
 }
 
 export const OptionRow = ({ as: Row = 'div', isRight, why, children }: OptionRowProps): VNode => (
-  <Row class={`${css.box} ${css.row}`} data-right={isRight} data-option>
+  <Row class={`${styles.box} ${styles.row}`} data-right={isRight} data-option>
     {children}
-    {why && <div class={css.reason}>{why}</div>}
+    {why && <div class={styles.reason}>{why}</div>}
   </Row>
 );
 
@@ -33,11 +33,11 @@ interface OptionTextProps extends Pick<AnswerOption, 'text' | 'isRight'> {
 
 export const OptionText = ({ text, isRight, digit }: OptionTextProps): VNode => (
   <>
-    <span class={css.text}>
+    <span class={styles.text}>
       {isRight !== undefined && <span class="hidden-text">{isRight ? 'Correct: ' : 'Wrong: '}</span>}
       {text}
     </span>
-    <span class={css.mark} aria-hidden="true">
+    <span class={styles.mark} aria-hidden="true">
       {isRight === undefined ? digit && <KeyHint name={digit} /> : <Icon name={isRight ? 'check' : 'cross'} />}
     </span>
   </>

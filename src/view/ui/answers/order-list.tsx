@@ -6,7 +6,7 @@ import { Icon } from '#view/ui/styles/icon.tsx';
 import iconButton from '#view/ui/controls/icon-button.module.css';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import optionCss from './option-row.module.css';
-import css from './order-list.module.css';
+import styles from './order-list.module.css';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
 import { holdPage, useRowDrag } from './use-row-drag.ts';
 
@@ -50,13 +50,18 @@ export function OrderList({ steps, order, onReorder, right, ...group }: OrderLis
   };
   return (
     <QuestionGroup {...group} hint="Drag the steps by their handles, or use the arrows.">
-      <ol class={`stack ${css.steps}`} ref={list}>
+      <ol class={`stack ${styles.steps}`} ref={list}>
         {order.map((step, index) => (
-          <li key={step} class={classNames(optionCss.box, css.step)} onPointerDown={startDrag} onTouchMove={holdPage}>
-            <span class={css.handle} data-handle aria-hidden="true">
+          <li
+            key={step}
+            class={classNames(optionCss.box, styles.step)}
+            onPointerDown={startDrag}
+            onTouchMove={holdPage}
+          >
+            <span class={styles.handle} data-handle aria-hidden="true">
               {index + 1}
             </span>
-            <span class={css.text} id={`${id}-${step}`}>
+            <span class={styles.text} id={`${id}-${step}`}>
               {steps.find((each) => each.id === step)?.text}
             </span>
 

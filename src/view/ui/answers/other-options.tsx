@@ -4,7 +4,7 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 import { AnsweredOptions } from './answered-options.tsx';
 import type { AnswerOption } from './option-row.tsx';
-import css from './option.module.css';
+import styles from './option.module.css';
 
 /** The chosen and the right options with their reasons, and a fold with the others. */
 export function FoldedOptions({ options, ...answer }: ComponentProps<typeof AnsweredOptions>): VNode {
@@ -42,7 +42,7 @@ export function AnswerFold(props: ComponentProps<typeof Disclosure>): VNode {
     if (isOpen) requestAnimationFrame(() => bringIntoView(fold.current, 'nearest'));
   };
   return (
-    <div class={css.others} ref={fold}>
+    <div class={styles.others} ref={fold}>
       <Disclosure {...props} onToggle={onToggle} />
     </div>
   );

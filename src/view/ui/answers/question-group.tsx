@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import css from './option.module.css';
+import styles from './option.module.css';
 
 export interface QuestionGroupProps {
   /** The question, unless a heading on the screen already asks it. */
@@ -22,7 +22,7 @@ export function QuestionGroup({
 }: QuestionGroupProps & { readonly children: ComponentChildren }) {
   return (
     <fieldset class="stack roomy" aria-labelledby={labelledBy} aria-label={label}>
-      {legend !== undefined && <legend class={css.legend}>{legend}</legend>}
+      {legend !== undefined && <legend class={styles.legend}>{legend}</legend>}
       {hint && <p class="quiet">{hint}</p>}
       {children}
     </fieldset>

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import css from './option-row.module.css';
+import styles from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 
 interface TryListProps {
@@ -15,10 +15,10 @@ interface TryListProps {
 export function TryList({ options, onTap, labelledBy }: TryListProps): VNode {
   useShortcuts(onTap ? digitKeys(options, ({ id }) => onTap(id)) : {});
   return (
-    <div class={css.rows} role="group" aria-label="Your answer" aria-labelledby={labelledBy}>
+    <div class={styles.rows} role="group" aria-label="Your answer" aria-labelledby={labelledBy}>
       {options.map(({ id, text, isRight, why }, index) => (
         <OptionRow key={id} isRight={isRight} why={why}>
-          <button type="button" class={css.head} data-print="yes" disabled={!onTap} onClick={() => onTap?.(id)}>
+          <button type="button" class={styles.head} data-print="yes" disabled={!onTap} onClick={() => onTap?.(id)}>
             <OptionText text={text} isRight={isRight} digit={onTap && index + 1} />
           </button>
         </OptionRow>

@@ -51,7 +51,10 @@ function startsDrag({ target, button, pointerType }: PointerEvent): boolean {
 
 /** The position at which a row would be dropped, and how many pixels each row is painted below its own place. */
 function draggedBy(boxes: readonly DOMRect[], from: number, distancePx: number) {
-  const [first, second, last, own] = [boxes[0], boxes[1], boxes.at(-1), boxes[from]];
+  const first = boxes[0];
+  const second = boxes[1];
+  const last = boxes.at(-1);
+  const own = boxes[from];
   if (!first || !second || !last || !own) return { to: from, shifts: [0] };
   const shift = Math.min(Math.max(distancePx, first.top - own.top), last.bottom - own.bottom);
   const room = own.height + second.top - first.bottom;

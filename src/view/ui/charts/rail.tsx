@@ -1,4 +1,4 @@
-import css from './rail.module.css';
+import styles from './rail.module.css';
 
 interface RailProps {
   /** From 0 to 1. */
@@ -11,7 +11,7 @@ interface RailProps {
 export function Rail({ value, label }: RailProps) {
   return (
     <progress
-      class={css.rail}
+      class={styles.rail}
       max={1}
       value={Math.min(1, Math.max(0, value))}
       aria-label={label}

@@ -1,6 +1,6 @@
 import type { ComponentChildren, Ref } from 'preact';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import css from './button.module.css';
+import styles from './button.module.css';
 
 export interface ButtonProps {
   readonly children: ComponentChildren;
@@ -23,7 +23,7 @@ export interface ButtonProps {
 }
 
 export function Button({ children, variant = 'plain', href, elementRef, ...rest }: ButtonProps) {
-  const look = classNames(css.button, css[variant]);
+  const look = classNames(styles.button, styles[variant]);
   const isPrimary = variant === 'go' || undefined;
   if (href !== undefined) {
     return (

@@ -5,7 +5,7 @@ import { announceClosed, LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { lockScrolling } from '#view/ui/layout/lock-scrolling.ts';
 import { IconButton } from './icon-button.tsx';
 import { IsInDialog } from './shortcuts.ts';
-import css from './dialog.module.css';
+import styles from './dialog.module.css';
 
 export interface DialogProps {
   readonly title: string;
@@ -67,7 +67,7 @@ export function Dialog(props: DialogProps) {
   const backdropHandlers = useBackdropClick(dismiss);
   return (
     <dialog
-      class={css.dialog}
+      class={styles.dialog}
       data-wide={isWide}
       ref={element}
       aria-labelledby={titleId}
@@ -76,8 +76,8 @@ export function Dialog(props: DialogProps) {
       {...(closesBeside && backdropHandlers)}
     >
       {isOpen && (
-        <div class={`stack ${css.inside}`}>
-          <div class={css.head}>
+        <div class={`stack ${styles.inside}`}>
+          <div class={styles.head}>
             <h2 id={titleId}>{title}</h2>
             <IconButton icon="cross" label="Close" onClick={dismiss} />
           </div>

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import css from './disclosure.module.css';
+import styles from './disclosure.module.css';
 
 interface DisclosureProps {
   readonly summary: ComponentChildren;
@@ -11,12 +11,12 @@ interface DisclosureProps {
 
 export function Disclosure({ summary, children, isOpen = false, onToggle }: DisclosureProps) {
   return (
-    <details class={css.disclosure} open={isOpen} onToggle={(event) => onToggle?.(event.currentTarget.open)}>
+    <details class={styles.disclosure} open={isOpen} onToggle={(event) => onToggle?.(event.currentTarget.open)}>
       <summary>
         {summary}
         <Icon name="chevron" />
       </summary>
-      <div class={`stack roomy ${css.body}`}>{children}</div>
+      <div class={`stack roomy ${styles.body}`}>{children}</div>
     </details>
   );
 }

@@ -1,6 +1,6 @@
 import { clickUnlessOff } from './button.tsx';
 import { Icon, type IconName } from '#view/ui/styles/icon.tsx';
-import css from './icon-button.module.css';
+import styles from './icon-button.module.css';
 
 interface IconButtonProps {
   readonly icon: IconName;
@@ -13,7 +13,7 @@ interface IconButtonProps {
 export function IconButton({ icon, label, onClick, isOff = false }: IconButtonProps) {
   return (
     <button
-      class={css.iconButton}
+      class={styles.iconButton}
       type="button"
       onClick={clickUnlessOff({ isOff, onClick })}
       aria-label={label}

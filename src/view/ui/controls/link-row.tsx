@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { WORD_GAP } from '#view/ui/text/word-gap.ts';
-import css from './link-row.module.css';
+import styles from './link-row.module.css';
 
 interface LinkRowProps {
   readonly href: string;
@@ -13,10 +13,10 @@ interface LinkRowProps {
 /** A row in a list of links. */
 export function LinkRow({ href, children, end, onClick }: LinkRowProps) {
   return (
-    <a class={css.row} href={href} onClick={onClick}>
+    <a class={styles.row} href={href} onClick={onClick}>
       <span>{children}</span>
       {end !== undefined && (
-        <span class={css.end}>
+        <span class={styles.end}>
           {typeof end !== 'object' && WORD_GAP}
           {end}
         </span>

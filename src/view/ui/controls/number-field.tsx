@@ -3,7 +3,7 @@ import { useEffect, useId } from 'preact/hooks';
 import { useShortcuts } from './shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import field from './number-field.module.css';
-import css from '#view/ui/answers/option.module.css';
+import styles from '#view/ui/answers/option.module.css';
 import { ambiguityWords } from './number-typed.ts';
 import { onEnter } from './on-enter.ts';
 import { showWholeField } from './show-whole-field.ts';
@@ -41,7 +41,7 @@ export function NumberField(props: NumberFieldProps) {
   );
   return (
     <div class="stack roomy">
-      <label class={isLabelShown ? css.legend : 'hidden-text'} for={id}>
+      <label class={isLabelShown ? styles.legend : 'hidden-text'} for={id}>
         {label}
       </label>
       <div class={field.field}>

@@ -1,4 +1,4 @@
-import css from './player-symbol.module.css';
+import styles from './player-symbol.module.css';
 
 /**
  * Filled shapes, drawn on a 24 × 24 grid. They are separate from the other icons, because most pages do not need a
@@ -21,7 +21,7 @@ interface PlayerSymbolProps {
 /** The symbol on a player's button, as on any music player. Screen readers skip it, so the button needs a text too. */
 export function PlayerSymbol({ name }: PlayerSymbolProps) {
   return (
-    <svg class={css.symbol} viewBox="0 0 24 24" aria-hidden="true">
+    <svg class={styles.symbol} viewBox="0 0 24 24" aria-hidden="true">
       <path d={paths[name]} />
     </svg>
   );

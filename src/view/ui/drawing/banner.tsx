@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import css from './drawing.module.css';
+import styles from './drawing.module.css';
 
 /** A picture across the top of a page, on the wash of its hue. */
 export const Banner = ({ children }: { readonly children: ComponentChildren }) => (
-  <div class={css.banner}>{children}</div>
+  <div class={styles.banner}>{children}</div>
 );

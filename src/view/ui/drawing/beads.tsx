@@ -1,5 +1,5 @@
 import type { Hue } from '#view/ui/styles/hue.ts';
-import css from './beads.module.css';
+import styles from './beads.module.css';
 
 export interface Bead {
   readonly isLit: boolean;
@@ -26,7 +26,7 @@ const MOST_APART = 22;
 export function Beads({ beads, at, label }: BeadsProps) {
   const spoken = label === undefined ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': label } as const);
   return (
-    <span class={beads.length > MOST_APART ? css.bar : css.beads} {...spoken}>
+    <span class={beads.length > MOST_APART ? styles.bar : styles.beads} {...spoken}>
       {beads.map(({ isLit, isMissed, isHollow, isSquare, hue }, index) => (
         <i
           key={index}

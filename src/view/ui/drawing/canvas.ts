@@ -1,4 +1,4 @@
-import css from './drawing.module.css';
+import styles from './drawing.module.css';
 
 /** The class of every `svg` that holds a drawing. */
-export const canvas: string | undefined = css.canvas;
+export const canvas: string | undefined = styles.canvas;

@@ -1,5 +1,5 @@
 import type { Drawing, DrawnNode, DrawnWire, Point } from '#content/figures/drawing.ts';
-import css from './drawing.module.css';
+import styles from './drawing.module.css';
 import { edgeOf, nodeBox, pointAlong } from './geometry.ts';
 import { Cross, Message, Node, Note } from './parts.tsx';
 import { Wire } from './wire.tsx';
@@ -17,7 +17,7 @@ export function DrawingView({ drawing, isDecorative = false }: DrawingViewProps)
   const { meaning, isWide } = drawing;
   const spoken = isDecorative || !meaning ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': meaning } as const);
   return (
-    <svg class={css.canvas} viewBox={`0 0 ${isWide ? 320 : 160} 100`} {...spoken}>
+    <svg class={styles.canvas} viewBox={`0 0 ${isWide ? 320 : 160} 100`} {...spoken}>
       <DrawingParts {...drawing} />
     </svg>
   );
@@ -54,7 +54,9 @@ interface LaidWire extends Omit<DrawnWire, 'from' | 'to'> {
 export function layWire(wire: DrawnWire, nodes: readonly DrawnNode[]): LaidWire {
   const nodeAt = (end: DrawnWire['to']) => nodes.find(({ id }) => id === end);
   const pointAt = (end: DrawnWire['to']): Point => (typeof end === 'string' ? (nodeAt(end)?.at ?? [0, 0]) : end);
-  const [from, to, target] = [pointAt(wire.from), pointAt(wire.to), nodeAt(wire.to)];
+  const from = pointAt(wire.from);
+  const to = pointAt(wire.to);
+  const target = nodeAt(wire.to);
   const arrivesFrom: Point = wire.isCurved ? [from[0], to[1]] : from;
   return { ...wire, from, to, tip: wire.hasArrow && target ? edgeOf(arrivesFrom, to, nodeBox(target)) : to };
 }

@@ -1,6 +1,6 @@
 /** The few things that every drawing is made of. They belong inside an `svg` with the class `canvas`. */
 import type { DrawnNode, Point } from '#content/figures/drawing.ts';
-import css from './drawing.module.css';
+import styles from './drawing.module.css';
 import { nodeBox, pillWidth } from './geometry.ts';
 
 const moved = ([x, y]: Point): string => `translate(${x} ${y})`;
@@ -24,9 +24,9 @@ export function Node({ at, label, name, state, size, hue, hasCrown, hasGlow }: N
   );
   return (
     <g transform={moved(at)} data-hue={hue} data-state={state}>
-      {(hasGlow ?? (size === 'large' && state === 'filled')) && outline(9, css.glow)}
-      {outline(0, css.node)}
-      {label && <text class={css.label}>{label}</text>}
+      {(hasGlow ?? (size === 'large' && state === 'filled')) && outline(9, styles.glow)}
+      {outline(0, styles.node)}
+      {label && <text class={styles.label}>{label}</text>}
       {state === 'down' && <Cross at={label ? [across - 2, 2 - down] : [0, 0]} />}
       {hasCrown && <Crown at={[0, -down - 9]} />}
       {name && <Note at={[0, down + (size === 'large' ? 17 : 10)]} text={name} />}
@@ -38,7 +38,7 @@ export function Node({ at, label, name, state, size, hue, hasCrown, hasGlow }: N
 export function Message({ at, label }: { readonly at: Point; readonly label?: string | undefined }) {
   const width = label ? pillWidth(label) : 18;
   return (
-    <g class={css.message} transform={moved(at)}>
+    <g class={styles.message} transform={moved(at)}>
       <rect x={-width / 2} y={label ? -9 : -6.5} width={width} height={label ? 18 : 13} rx={label ? 9 : 3} />
       {label ? <text>{label}</text> : <path d="M-8-5l8 6 8-6" />}
     </g>
@@ -46,15 +46,15 @@ export function Message({ at, label }: { readonly at: Point; readonly label?: st
 }
 
 export const Crown = ({ at }: { readonly at: Point }) => (
-  <path class={css.crown} transform={moved(at)} d="M-8 6L-9-4l5 4 4-7 4 7 5-4-1 10z" />
+  <path class={styles.crown} transform={moved(at)} d="M-8 6L-9-4l5 4 4-7 4 7 5-4-1 10z" />
 );
 
 export const Cross = ({ at }: { readonly at: Point }) => (
-  <path class={css.cross} transform={moved(at)} d="M-5-5L5 5M5-5L-5 5" />
+  <path class={styles.cross} transform={moved(at)} d="M-5-5L5 5M5-5L-5 5" />
 );
 
 export const Note = ({ at: [x, y], text }: { readonly at: Point; readonly text: string }) => (
-  <text class={css.note} x={x} y={y}>
+  <text class={styles.note} x={x} y={y}>
     {text}
   </text>
 );

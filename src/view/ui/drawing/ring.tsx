@@ -2,7 +2,7 @@ import { classNames } from '#view/ui/styles/class-names.ts';
 import type { Bead } from './beads.tsx';
 import { canvas } from './canvas.ts';
 import { LEAST_FOR_CHORDS, ringLayout } from './ring-layout.ts';
-import css from './ring.module.css';
+import styles from './ring.module.css';
 
 export interface RingProps {
   /** One for each card, question or section. */
@@ -29,23 +29,23 @@ export function Ring({ nodes, centre, isLighting = false }: RingProps) {
       .join('');
   const lit = nodes.flatMap((node, index) => (node.isLit ? [{ ...node, index }] : []));
   return (
-    <svg class={classNames(canvas, css.ring, isLighting && css.lighting)} viewBox="-120 -120 240 240" aria-hidden>
-      <path class={css.mesh} d={wires.map(({ path }) => path).join('')} />
+    <svg class={classNames(canvas, styles.ring, isLighting && styles.lighting)} viewBox="-120 -120 240 240" aria-hidden>
+      <path class={styles.mesh} d={wires.map(({ path }) => path).join('')} />
       <g stroke-width={Math.min(1.6, radius / 7)}>
         {lit.map(({ hue, index }) => (
-          <path key={index} class={css.wire} data-hue={hue} data-step={stepOf(index)} d={litWires(index)} />
+          <path key={index} class={styles.wire} data-hue={hue} data-step={stepOf(index)} d={litWires(index)} />
         ))}
       </g>
       <g stroke-width={Math.min(isBold ? 4.5 : 2.5, radius / 2.6)}>
         {points.map(([x, y], index) => (
-          <circle key={index} class={css.open} data-hue={nodes[index]?.hue} cx={x} cy={y} r={radius} />
+          <circle key={index} class={styles.open} data-hue={nodes[index]?.hue} cx={x} cy={y} r={radius} />
         ))}
       </g>
       <g stroke-width={Math.min(14, radius * 1.3)}>
         {lit.map(({ hue, index }) => (
           <circle
             key={index}
-            class={css.lit}
+            class={styles.lit}
             data-hue={hue}
             data-step={stepOf(index)}
             cx={points[index]?.[0]}
@@ -54,14 +54,14 @@ export function Ring({ nodes, centre, isLighting = false }: RingProps) {
           />
         ))}
       </g>
-      {!centre && nodes.length < LEAST_FOR_CHORDS && <circle class={css.hub} r="34" />}
+      {!centre && nodes.length < LEAST_FOR_CHORDS && <circle class={styles.hub} r="34" />}
       {centre && ('seal' in centre ? <Seal label={centre.seal} /> : <Count {...centre} />)}
     </svg>
   );
 }
 
 const Seal = ({ label }: { readonly label: string | true }) => (
-  <g class={css.seal}>
+  <g class={styles.seal}>
     <circle r="33" />
     {label === true ? <path d="M-13 1l9 10L14-11" /> : <text>{label}</text>}
   </g>
@@ -69,7 +69,7 @@ const Seal = ({ label }: { readonly label: string | true }) => (
 
 /** Without a unit the number is larger, for a thumbnail. */
 const Count = ({ count, unit }: { readonly count: string; readonly unit?: string }) => (
-  <g class={css.count}>
+  <g class={styles.count}>
     <text y={unit ? -8 : 0}>{count}</text>
     {unit && <text y="21">{unit}</text>}
   </g>

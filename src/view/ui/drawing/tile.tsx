@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Hue } from '#view/ui/styles/hue.ts';
-import css from './tile.module.css';
+import styles from './tile.module.css';
 
 interface TileProps {
   readonly href: string;
@@ -18,11 +18,11 @@ interface TileProps {
 /** A link that shows what is behind it. */
 export function Tile({ href, hue, picture, layout = 'beside', kicker, title, note, onClick }: TileProps) {
   return (
-    <a class={css.tile} href={href} data-hue={hue} data-layout={layout} onClick={onClick}>
-      <span class={css.picture} aria-hidden>
+    <a class={styles.tile} href={href} data-hue={hue} data-layout={layout} onClick={onClick}>
+      <span class={styles.picture} aria-hidden>
         {picture}
       </span>
-      <span class={css.words}>
+      <span class={styles.words}>
         {kicker && <span class="kicker">{kicker} </span>}
         <b>{title} </b>
         {note && <span class="quiet">{note}</span>}

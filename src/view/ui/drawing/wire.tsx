@@ -1,5 +1,5 @@
 import type { DrawnWire, Point } from '#content/figures/drawing.ts';
-import css from './drawing.module.css';
+import styles from './drawing.module.css';
 
 interface WireProps extends Pick<DrawnWire, 'state' | 'hue' | 'isCurved' | 'hasArrow'> {
   readonly from: Point;
@@ -11,9 +11,11 @@ export function Wire({ from: [fromX, fromY], tip: [x, y], state, hue, isCurved, 
   const middle = (fromX + x) / 2;
   const degrees = Math.round((Math.atan2(isCurved ? 0 : y - fromY, x - fromX) * 180) / Math.PI);
   return (
-    <g class={css.wire} data-hue={hue} data-state={state}>
+    <g class={styles.wire} data-hue={hue} data-state={state}>
       <path d={`M${fromX} ${fromY}${isCurved ? `C${middle} ${fromY} ${middle} ${y} ` : 'L'}${x} ${y}`} />
-      {hasArrow && <path class={css.arrow} transform={`translate(${x} ${y}) rotate(${degrees})`} d="M-5-4L0 0-5 4" />}
+      {hasArrow && (
+        <path class={styles.arrow} transform={`translate(${x} ${y}) rotate(${degrees})`} d="M-5-4L0 0-5 4" />
+      )}
     </g>
   );
 }

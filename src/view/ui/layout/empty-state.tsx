@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Drawing } from '#content/figures/drawing.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import css from './empty-state.module.css';
+import styles from './empty-state.module.css';
 
 interface EmptyStateProps {
   readonly title: string;
@@ -21,7 +21,7 @@ const nothingYet: Drawing = {
 /** Shown in place of a list that is still empty. */
 export function EmptyState({ title, children, action }: EmptyStateProps) {
   return (
-    <div class={css.empty}>
+    <div class={styles.empty}>
       <DrawingView drawing={nothingYet} />
       <h2>{title}</h2>
       {children !== undefined && <p>{children}</p>}

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import css from './foot.module.css';
+import styles from './foot.module.css';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
 interface FootProps {
@@ -21,12 +21,12 @@ interface FootProps {
 export function Foot({ children, hint, keys, isOneRow, isInline }: FootProps) {
   const shownKeys = shortcutsEnabled.value && keys;
   return (
-    <div class={css.foot} data-foot={isInline ? 'inline' : true} data-one-row={isOneRow || undefined}>
+    <div class={styles.foot} data-foot={isInline ? 'inline' : true} data-one-row={isOneRow || undefined}>
       {children}
       {(hint || shownKeys) && (
-        <div class={css.hints} data-hint>
-          {hint && <p class={`quiet ${css.hint}`}>{hint}</p>}
-          {shownKeys && <p class={`quiet ${css.hint} ${css.keys}`}>{shownKeys}</p>}
+        <div class={styles.hints} data-hint>
+          {hint && <p class={`quiet ${styles.hint}`}>{hint}</p>}
+          {shownKeys && <p class={`quiet ${styles.hint} ${styles.keys}`}>{shownKeys}</p>}
         </div>
       )}
     </div>

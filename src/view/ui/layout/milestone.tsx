@@ -1,7 +1,7 @@
 import type { ComponentChildren, Ref } from 'preact';
 import { useId } from 'preact/hooks';
 import { Ring, type RingProps } from '#view/ui/drawing/ring.tsx';
-import css from './milestone.module.css';
+import styles from './milestone.module.css';
 
 interface MilestoneProps {
   /** Screen readers skip the ring, so the title and the sentence must say what it shows. */
@@ -18,7 +18,7 @@ interface MilestoneProps {
 export function Milestone({ ring, kicker, title, heading: Heading = 'h2', headingRef, children }: MilestoneProps) {
   const sentenceId = useId();
   return (
-    <div class={css.milestone}>
+    <div class={styles.milestone}>
       <Ring {...ring} isLighting />
       {kicker && <p class="kicker">{kicker}</p>}
       <Heading ref={headingRef ?? null} tabIndex={-1} aria-describedby={sentenceId}>

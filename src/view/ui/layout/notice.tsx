@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
-import css from './notice.module.css';
+import styles from './notice.module.css';
 
 interface NoticeProps {
   readonly children: ComponentChildren;
@@ -17,10 +17,10 @@ interface NoticeProps {
  */
 export function Notice({ children, tone = 'plain', actions, onDismiss }: NoticeProps) {
   return (
-    <div class={classNames(css.notice, css[tone])}>
-      <div class={css.words}>{children}</div>
+    <div class={classNames(styles.notice, styles[tone])}>
+      <div class={styles.words}>{children}</div>
       {onDismiss && <IconButton icon="cross" label="Dismiss" onClick={onDismiss} />}
-      {actions !== undefined && <div class={`buttons ${css.actions}`}>{actions}</div>}
+      {actions !== undefined && <div class={`buttons ${styles.actions}`}>{actions}</div>}
     </div>
   );
 }

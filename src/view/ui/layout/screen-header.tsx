@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import css from './screen-header.module.css';
+import styles from './screen-header.module.css';
 
 interface ScreenHeaderProps {
   readonly title: ComponentChildren;
@@ -16,21 +16,21 @@ interface ScreenHeaderProps {
 /** The top of every screen. Its heading takes the focus after a navigation. */
 export function ScreenHeader({ title, isHeading = true, back, start, end }: ScreenHeaderProps) {
   return (
-    <header class={css.header}>
+    <header class={styles.header}>
       {back && (
-        <a class={css.back} href={back.href} aria-label={back.label} title={back.label} data-returns>
+        <a class={styles.back} href={back.href} aria-label={back.label} title={back.label} data-returns>
           <Icon name="back" />
         </a>
       )}
       {start}
       {isHeading ? (
-        <h1 class={css.heading} tabIndex={-1}>
+        <h1 class={styles.heading} tabIndex={-1}>
           {title}
         </h1>
       ) : (
-        <p class={css.title}>{title}</p>
+        <p class={styles.title}>{title}</p>
       )}
-      {end !== undefined && <div class={css.end}>{end}</div>}
+      {end !== undefined && <div class={styles.end}>{end}</div>}
     </header>
   );
 }

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import css from './sheet.module.css';
+import styles from './sheet.module.css';
 
 interface SheetProps {
   readonly children: ComponentChildren;
@@ -14,7 +14,7 @@ interface SheetProps {
 /** A box with a border that sets something apart from the page. */
 export function Sheet({ children, as: Tag = 'div', tone = 'plain', id, labelledBy }: SheetProps) {
   return (
-    <Tag class={classNames('stack', css.sheet, css[tone])} id={id} aria-labelledby={labelledBy}>
+    <Tag class={classNames('stack', styles.sheet, styles[tone])} id={id} aria-labelledby={labelledBy}>
       {children}
     </Tag>
   );

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { Button, type ButtonProps } from '#view/ui/controls/button.tsx';
 import { Foot } from './foot.tsx';
-import css from './study-foot.module.css';
+import styles from './study-foot.module.css';
 
 interface StudyFootProps {
   /** Stays in view above the row of actions. */
@@ -23,10 +23,10 @@ export function StudyFoot({ above, onBack, secondary, children, hint, isCentred,
   return (
     <Foot isOneRow={!canScroll} hint={hint}>
       {above}
-      <div class={css.row} data-whole={isCentred || undefined}>
+      <div class={styles.row} data-whole={isCentred || undefined}>
         {onBack && <FootAction onClick={onBack}>Back</FootAction>}
         {secondary}
-        <div class={css.forward} data-forward>
+        <div class={styles.forward} data-forward>
           {children}
         </div>
       </div>
@@ -35,7 +35,7 @@ export function StudyFoot({ above, onBack, secondary, children, hint, isCentred,
 }
 
 export const FootAction = (props: Omit<ButtonProps, 'variant'>): VNode => (
-  <div class={css.action}>
+  <div class={styles.action}>
     <Button {...props} variant="quiet" />
   </div>
 );

@@ -1,7 +1,7 @@
 import type { ComponentChildren, Ref, VNode } from 'preact';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import type { Hue } from '#view/ui/styles/hue.ts';
-import css from './study-frame.module.css';
+import styles from './study-frame.module.css';
 
 interface StudyFrameProps {
   readonly hue: Hue | undefined;
@@ -26,13 +26,13 @@ export function StudyFrame(props: StudyFrameProps): VNode {
   const { hue, header, progress, class: own, isLong, role, elementRef, children } = props;
   return (
     <div
-      class={classNames('page', css.frame, isLong && css.long, own)}
+      class={classNames('page', styles.frame, isLong && styles.long, own)}
       role={role}
       data-frame
       data-hue={hue}
       ref={elementRef ?? null}
     >
-      <div class={css.bar} data-bar>
+      <div class={styles.bar} data-bar>
         {header}
         {progress && <div data-progress>{progress}</div>}
       </div>

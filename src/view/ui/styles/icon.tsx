@@ -1,4 +1,4 @@
-import css from './icon.module.css';
+import styles from './icon.module.css';
 
 /** Drawn on a 24 × 24 grid, as strokes. */
 const paths = {
@@ -35,7 +35,7 @@ interface IconProps {
 /** An icon that accompanies a text. Screen readers skip it, so it must never replace the text. */
 export function Icon({ name }: IconProps) {
   return (
-    <svg class={css.icon} viewBox="0 0 24 24" aria-hidden="true">
+    <svg class={styles.icon} viewBox="0 0 24 24" aria-hidden="true">
       <path d={paths[name]} />
     </svg>
   );

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Code } from '#content/lessons/section.ts';
-import css from './code-block.module.css';
+import styles from './code-block.module.css';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
 import { WORD_GAP } from '#view/ui/text/word-gap.ts';
 
@@ -37,9 +37,9 @@ interface CodeBlockProps {
  */
 export function CodeBlock({ id, language, lines, caption, note }: CodeBlockProps) {
   return (
-    <figure id={id} class={`terminal ${css.block}`}>
-      <figcaption class={css.caption}>
-        <span class={css.language}>
+    <figure id={id} class={`terminal ${styles.block}`}>
+      <figcaption class={styles.caption}>
+        <span class={styles.language}>
           {languages[language].name}
           {WORD_GAP}
         </span>
@@ -48,14 +48,14 @@ export function CodeBlock({ id, language, lines, caption, note }: CodeBlockProps
           Copy<span class="hidden-text"> this code</span>
         </CopyButton>
       </figcaption>
-      <pre class={css.code}>
+      <pre class={styles.code}>
         <code>
           {lines.map((line) => (
             <Line text={line} comment={commentIn(line, languages[language].comment)} />
           ))}
         </code>
       </pre>
-      {note && <p class={css.note}>{note}</p>}
+      {note && <p class={styles.note}>{note}</p>}
     </figure>
   );
 }
@@ -64,12 +64,12 @@ function Line({ text, comment }: { readonly text: string; readonly comment: stri
   const spaces = text.length - text.trimStart().length;
   const code = text.slice(0, text.length - comment.length);
   return (
-    <span class={css.line} data-indent={Math.min(spaces - (spaces % 2), DEEPEST_INDENT) || undefined}>
+    <span class={styles.line} data-indent={Math.min(spaces - (spaces % 2), DEEPEST_INDENT) || undefined}>
       {/* An empty line needs a line break, because it would have no height otherwise. */}
       {text === ''
         ? '\n'
         : code.split(/(\S*-\S+)/).map((part, index) => (index % 2 === 0 ? withBreaks(part) : <Whole>{part}</Whole>))}
-      {comment && <span class={css.comment}>{comment}</span>}
+      {comment && <span class={styles.comment}>{comment}</span>}
     </span>
   );
 }
@@ -79,7 +79,7 @@ const withBreaks = (code: string): ComponentChildren =>
   code.split(/(\((?=\w{4}))/).map((part, index) => (index % 2 === 0 ? part : [part, <wbr />]));
 
 /** A word with a dash, as in `--keys-only`. A browser would break the line after the dash, and tear the word apart. */
-const Whole = ({ children }: { readonly children: string }) => <span class={css.whole}>{children}</span>;
+const Whole = ({ children }: { readonly children: string }) => <span class={styles.whole}>{children}</span>;
 
 /** The comment at the end of a line, with its marker. Markers inside quotes, or inside a word, begin no comment. */
 export function commentIn(line: string, marker: string | undefined): string {

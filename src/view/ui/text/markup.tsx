@@ -3,7 +3,7 @@ import { useContext } from 'preact/hooks';
 import { unreachable } from '#base/assert.ts';
 import type { MarkupNode } from '#content/text/markup.ts';
 import { MarkupContext, type MarkupReferences } from './markup-context.ts';
-import css from './markup.module.css';
+import styles from './markup.module.css';
 import { sourceAnchor } from './source-anchor.ts';
 import { withUnits } from './with-units.tsx';
 
@@ -21,11 +21,11 @@ export function Markup({ nodes, blank = shown }: MarkupProps) {
   return <>{renderAll(nodes, { references, blank })}</>;
 }
 
-const shown = (text: string) => <b class={css.filled}>{withUnits(text)}</b>;
+const shown = (text: string) => <b class={styles.filled}>{withUnits(text)}</b>;
 
 /** A gap whose words are hidden. */
 export const hiddenBlank = () => (
-  <span class={css.gap}>
+  <span class={styles.gap}>
     <span class="hidden-text">blank</span>
   </span>
 );
@@ -97,7 +97,7 @@ function renderCitation(source: string, { numberOf, showSource }: MarkupReferenc
   const number = numberOf(source);
   return (
     number !== undefined && (
-      <sup class={css.citation}>
+      <sup class={styles.citation}>
         <a
           href={`#${sourceAnchor(source)}`}
           aria-label={`Source ${number}`}

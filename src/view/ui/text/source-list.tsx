@@ -1,7 +1,7 @@
 import type { Source } from '#content/reference/source.ts';
 import { SourceLine } from './source-line.tsx';
 import { sourceAnchor } from './source-anchor.ts';
-import css from './source-list.module.css';
+import styles from './source-list.module.css';
 
 interface SourceListProps {
   readonly sources: readonly Source[];
@@ -10,10 +10,10 @@ interface SourceListProps {
 /** The sources of a page, numbered like their citations. */
 export function SourceList({ sources }: SourceListProps) {
   return (
-    <ol class={`stack quiet ${css.sources}`}>
+    <ol class={`stack quiet ${styles.sources}`}>
       {sources.map((source, index) => (
         <li key={source.id} id={sourceAnchor(source.id)} tabIndex={-1}>
-          <span class={css.number} aria-hidden="true">
+          <span class={styles.number} aria-hidden="true">
             {index + 1}
           </span>
           <SourceLine source={source} />

@@ -1,6 +1,6 @@
 import type { ComponentChildren, TargetedKeyboardEvent } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import css from './term.module.css';
+import styles from './term.module.css';
 
 interface TermProps {
   readonly children: ComponentChildren;
@@ -21,9 +21,9 @@ export function Term({ children, meaning, href }: TermProps) {
     currentTarget.querySelector('button')?.focus();
   };
   return (
-    <span class={css.joined} onKeyDown={closeOnEscape}>
+    <span class={styles.joined} onKeyDown={closeOnEscape}>
       <button
-        class={css.term}
+        class={styles.term}
         type="button"
         data-print="yes"
         aria-expanded={isOpen}
@@ -32,7 +32,7 @@ export function Term({ children, meaning, href }: TermProps) {
       >
         {children}
       </button>
-      <span class={css.meaning} id={meaningId} role="note" hidden={!isOpen}>
+      <span class={styles.meaning} id={meaningId} role="note" hidden={!isOpen}>
         {meaning} <a href={href}>Learn more</a>
       </span>
     </span>

@@ -140,7 +140,9 @@ async function withDirectoryField(zip: Blob, offset: number, value: number): Pro
   bytes.writeUInt32LE(value, bytes.lastIndexOf('PK\x01\x02') + offset);
   return new Blob([bytes]);
 }
-const [FLAGS_AT, UNPACKED_SIZE_AT, ENCRYPTED] = [8, 24, 1];
+const FLAGS_AT = 8;
+const UNPACKED_SIZE_AT = 24;
+const ENCRYPTED = 1;
 
 test('an archive that cannot be restored is refused with its cause', async () => {
   const { zip, file } = await savedBackup();

@@ -370,7 +370,8 @@ test('without the learner’s word no answer is ever lost, every row has its car
     isNo: fc.boolean(),
   });
   const law = fc.asyncProperty(fc.array(step, { maxLength: 6 }), async (steps) => {
-    const [services, all] = [fakeServices(), new Set<string>()];
+    const services = fakeServices();
+    const all = new Set<string>();
     for (const { name, rows, isNo } of steps) {
       const lines = rows.map((row) => row.join(' → '));
       await take(services, name, cards(...lines), isNo ? NO : {});

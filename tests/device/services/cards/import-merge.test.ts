@@ -96,7 +96,8 @@ test('after any edits, imports and undos, a card has what a merge of three versi
   });
   const follows = async (steps: readonly { does: string; isChanged: boolean }[]) => {
     const services = await withLease();
-    let [last, card] = ['A lock', 'A lock'];
+    let last = 'A lock';
+    let card = 'A lock';
     for (const [index, { does, isChanged }] of steps.entries()) {
       if (does === 'edit') await editCard(services, 'Lease?', { answer: (card = `Mine ${index}`) });
       else {

@@ -80,7 +80,8 @@ test.each([
   [`${HTML}It is {{c1::${overlined('A')} or B}}\t`, 'It is {{c1::A or B}}'],
   ['Q: It stops if {{c1::i==n or a==b}}\nA: So', 'It stops if {{c1::i<mark>n or a</mark>b}} → So'],
 ])('a gap that was misread keeps its number, and so its schedule (%#)', async (file, line) => {
-  const [services, cards] = [fakeServices(), await read(file)];
+  const services = fakeServices();
+  const cards = await read(file);
   const { id } = await take(services, [{ ...storedAs(line), identity: cards[0]!.identity }]);
   expect(await take(services, cards, id)).toMatchObject({ updated: 1 });
   expect(await cardLines(services)).toEqual([expect.stringContaining('{{c1::')]);
@@ -127,7 +128,8 @@ test.each([
   ['# Deck\n\n## Lease?', 'Lock\n\n## Quorum?\n\n. . .\n\nMajority'],
   ['# Name one', 'Lock\n\n# Name one\n\n. . .\n\nMajority'],
 ])('slides that ca97bc10 read as one card leave that card to the first of them (%#)', async (prompt, answer) => {
-  const [services, cards] = [fakeServices(), await read(`${prompt}\n\n. . .\n\n${answer}`)];
+  const services = fakeServices();
+  const cards = await read(`${prompt}\n\n. . .\n\n${answer}`);
   const { id, keys } = await take(services, [storedAs(`${prompt} → ${answer}`)]);
   expect(await take(services, cards, id)).toMatchObject({ updated: 1, added: 1, keys: [keys[0], expect.any(String)] });
   expect(await take(services, cards, id)).toMatchObject({ unchanged: 2 });

@@ -38,7 +38,8 @@ async function withImport(file: readonly IncomingCard[]) {
 }
 
 async function sizesOfImports({ progress }: FakeServices) {
-  const [writings, row] = [await valueOf(progress.rows('ownCard')), await valueOf(progress.row('imports', 'all'))];
+  const writings = await valueOf(progress.rows('ownCard'));
+  const row = await valueOf(progress.row('imports', 'all'));
   return importsOf(writings, row ?? noImports).map(({ keys }) => keys.size);
 }
 

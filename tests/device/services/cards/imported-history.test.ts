@@ -159,7 +159,8 @@ test('the daily path reads no row that only an import has changed, and knows its
         await deleteCard(services, `q${index}`);
       }
     }
-    const [light, whole] = [await valueOf(readCollection(services)), await valueOf(readCollection(services, 'all'))];
+    const light = await valueOf(readCollection(services));
+    const whole = await valueOf(readCollection(services, 'all'));
     expect([reviewOf(light).entries, ownCardsToStart(light)]).toEqual([
       reviewOf(whole).entries,
       ownCardsToStart(whole),

@@ -230,7 +230,8 @@ test('a set-up that an earlier release filed no longer calls a risk too remote, 
 });
 
 test('withdrawn advice goes with one sentence, while the other advice and the findings stay', () => {
-  const [held, kept] = ['Restart a crashed master only after the failover', 'Flush every write to the disk'];
+  const held = 'Restart a crashed master only after the failover';
+  const kept = 'Flush every write to the disk';
   const advice = [held, kept].map((title) => ({ title, details: [`About “${title}”.`], steps: [] }));
   const details = [
     'It is lost.',

@@ -28,7 +28,8 @@ function browser() {
 
 test('every tab can read a new entry at once, and sees all entries in the order in which they were added', () => {
   const { openTab } = browser();
-  const [one, other] = [openTab(), openTab()];
+  const one = openTab();
+  const other = openTab();
   one.add(kept('lease'), time);
   // The clock was set back in between.
   other.add(kept('quorum'), { ...time, at: 5 });

@@ -81,10 +81,8 @@ test('Good gives an often missed card two days, except as a retry, and old grade
     seq: 0,
     tick: 0,
   };
-  const [old, conflicting] = [
-    { ...good, dueDay: due.today + 1 },
-    { ...good, memoryBefore: 'other' },
-  ];
+  const old = { ...good, dueDay: due.today + 1 };
+  const conflicting = { ...good, memoryBefore: 'other' };
   const replayed = [good, old, conflicting].map((event) => cardProjection.on.cardGraded!(due.row!, event, fsrs));
   expect(replayed.map(({ dueDay }) => dueDay! - due.today)).toEqual([2, 1, 1]);
 });

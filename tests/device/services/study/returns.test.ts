@@ -112,17 +112,20 @@ test('a day brings what was announced for it, if the learner does nothing in bet
     }
     const firstWith = (id: string) => days.find((day) => cardsIn(day).includes(id));
 
-    const [next, first] = [nextReview(before), days.find((day) => reviewOf(day).entries.length > 0)];
+    const next = nextReview(before);
+    const first = days.find((day) => reviewOf(day).entries.length > 0);
     if (first) expect([next?.today, next && reviewOf(next).entries]).toEqual([first.today, reviewOf(first).entries]);
     else expect(next?.today ?? Infinity).toBeGreaterThan(before.today + days.length);
 
-    const [said, real] = [whenAskedAgain(before, missed), firstWith(missed)];
+    const said = whenAskedAgain(before, missed);
+    const real = firstWith(missed);
     if (said !== 'in a later review') {
       expect([saidAtOnce, said]).toEqual(Array(2).fill(real ? describeDue(real.today, before.today) : null));
     }
 
     for (const row of before.rows.values()) {
-      const [due, asked] = [returnDay(before, row, before.today + 1), firstWith(row.card)];
+      const due = returnDay(before, row, before.today + 1);
+      const asked = firstWith(row.card);
       if (due === null) continue;
       expect(asked?.today ?? Infinity).toBeGreaterThanOrEqual(due);
       const hasRoom = history.reviewMinutesPerDay === 15 && before.cards.has(row.card);

@@ -33,7 +33,8 @@ async function weeklyLearner() {
 
 test.each(weekdays)('the reviews of somebody who has chosen %s fall on that weekday', (reviewOn) => {
   for (let day = 20_500; day < 20_507; day++) {
-    const [last, next] = [lastReviewDay({ reviewOn, readyBy: 0 }, day), nextReviewDay({ reviewOn, readyBy: 0 }, day)];
+    const last = lastReviewDay({ reviewOn, readyBy: 0 }, day);
+    const next = nextReviewDay({ reviewOn, readyBy: 0 }, day);
     expect([last, next].map((each) => weekdayName(each).toLowerCase())).toEqual([reviewOn, reviewOn]);
     expect(last <= day && day <= next && next - last <= 7).toBe(true);
   }

@@ -145,7 +145,8 @@ test('a clock that is less than a day behind the log needs no correction', () =>
 
 test('if a correction names more devices than fit in one event, it is split into several events that count as one', () => {
   const log = Array.from({ length: 2500 }, (_, index): LogEvent => {
-    const [device, tick] = [`d${(index * 7919) % 2500}`, NOW_MS + YEAR_MS + index];
+    const device = `d${(index * 7919) % 2500}`;
+    const tick = NOW_MS + YEAR_MS + index;
     return { id: `${device}-1-x`, device, seq: 1, at: tick, offset: 0, tick, kind: 'conceptKept', concept: 'lease' };
   });
   const added = eventsAfter(log, 'a', { kind: 'conceptDropped', concept: 'lease' }, NOW_MS);

@@ -39,7 +39,8 @@ const visit = fc.record({
 });
 
 function createDevice(name: string) {
-  let [at, count] = [Date.UTC(2027, 0, 4, 12), 0];
+  let at = Date.UTC(2027, 0, 4, 12);
+  let count = 0;
   const services = {
     content,
     clock: { now: () => ({ at, offset: 0 }) },

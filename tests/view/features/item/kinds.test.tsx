@@ -31,7 +31,8 @@ function reasonsIn(value: unknown): readonly string[] {
 }
 
 test.each(Object.values(samples))('a $kind item shows its explanations only after the answer', (item) => {
-  const [before, after] = [textOf(item, false), textOf(item, true)];
+  const before = textOf(item, false);
+  const after = textOf(item, true);
   const reasons = reasonsIn(item);
   expect(reasons.length, `the sample in src/study/assessment/kinds/${item.kind}.ts gives no reason`).toBeGreaterThan(0);
   for (const reason of reasons) {

@@ -57,7 +57,8 @@ const plans = fc
       message(from % count, (from + 1 + (skip % (count - 1))) % count, brief),
     );
     const state: BoardState = { nodes: nodesOf(count), messages };
-    const [room, chips] = [{ width, height }, chipsOf(state)];
+    const room = { width, height };
+    const chips = chipsOf(state);
     return {
       room,
       chips,
@@ -108,7 +109,8 @@ test('when another chip goes, the selected one stays in its place', () => {
 function lowStage(...briefs: string[]): ChipPlan {
   const messages = briefs.map((brief) => message(2, 1, brief));
   const state: BoardState = { nodes: nodesOf(4), messages };
-  const [room, chips] = [{ width: 336, height: 184 }, chipsOf(state)];
+  const room = { width: 336, height: 184 };
+  const chips = chipsOf(state);
   const seats = seatsIn(room, state.nodes, machineRows(state), []);
   const rest = { stuck: [], hasFolded: false, obstacles: [], earlier: new Map() };
   return { ...rest, room, chips, seats, selected: chips.at(-1)?.key, sizeOf: (chip) => [chip ? 150 : 62, TARGET] };

@@ -36,7 +36,8 @@ const start = startOf(game, overtaking);
 function show(scenery: Scenery, path = start) {
   cleanup();
   const { replay } = replayAll(game.system, path);
-  const [moves, onMove] = [boardMoves(game, lastState(replay)), vi.fn()];
+  const moves = boardMoves(game, lastState(replay));
+  const onMove = vi.fn();
   render(<Board {...boardOfReplay(game, replay)} scenery={scenery} moves={moves} onMove={onMove} />);
   return { moves, onMove };
 }

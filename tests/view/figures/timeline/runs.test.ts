@@ -38,12 +38,12 @@ function tangledRun(seed: number): NamedRun {
   const random = randomFrom(hashText(`tangle ${seed}`));
   const below = (limit: number): number => Math.floor(random() * limit);
   const events = Array.from({ length: seed % 4 ? 12 : 5 }, (_, index): RunEvent => {
-    const [at, lane, length] = [below(20), below(4), 1 + below(8)];
-    const [node, to, told] = [
-      'ABCD'[lane]!,
-      'ABCD'[(lane + 1 + below(3)) % 4]!,
-      { at, label: `e${index}`, text: `e${index}` },
-    ];
+    const at = below(20);
+    const lane = below(4);
+    const length = 1 + below(8);
+    const node = 'ABCD'[lane]!;
+    const to = 'ABCD'[(lane + 1 + below(3)) % 4]!;
+    const told = { at, label: `e${index}`, text: `e${index}` };
     if (seed % 4 === 0 || index < 3) return { ...told, kind: 'span', node, until: at + length };
     return index < 5
       ? { ...told, kind: 'local', node }
@@ -78,7 +78,8 @@ test('two operations overlap exactly if they overlapped in time, and never cover
     const wrong = spans.flatMap((one, index) =>
       spans.filter((other, otherIndex) => {
         if (otherIndex <= index || one.until === other.at) return false;
-        const [upper, lower] = [bars[index]!, bars[otherIndex]!];
+        const upper = bars[index]!;
+        const lower = bars[otherIndex]!;
         const overlaps = upper.at[1] + upper.size[1] > lower.at[1];
         return overlaps !== one.until > other.at || (overlaps && upper.at[0] === lower.at[0]);
       }),
@@ -111,7 +112,8 @@ test.each([276, PHONE, 400])('no labels collide or leave a canvas that is %i uni
 test('before a prediction, the drawing is the same whatever happens next, and however long an open operation takes', () => {
   for (const { name, run } of course) {
     const known = Math.ceil(run.events.length / 2);
-    const [now, next] = [run.events[known - 1]!.at, run.events[known]!.at];
+    const now = run.events[known - 1]!.at;
+    const next = run.events[known]!.at;
     const prolonged = run.events
       .slice(0, known)
       .map((event) => ('until' in event && event.until > now ? { ...event, until: 400 } : event));

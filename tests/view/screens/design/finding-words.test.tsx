@@ -107,7 +107,8 @@ test('the gain of a change is one statement, with its limit and with what is sti
 });
 
 test('the price of a change names the fault or the server that has become enough', () => {
-  const [before, after] = [answer(found('crash')), answer(found('crash'), null, [found('cut')])];
+  const before = answer(found('crash'));
+  const after = answer(found('crash'), null, [found('cut')]);
   expect(setbackWords(helpOf(before, after))).toBe('With this change, a network partition can lose a write.');
   expect(setbackWords(helpOf(before, before, ['B']))).toBe('With this change, a crash of B alone can lose a write.');
 });

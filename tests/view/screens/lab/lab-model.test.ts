@@ -71,7 +71,8 @@ test('a reader can stop the loss of messages, and a link leads to a network that
   model.act({ moves: [], ends: ['loss', 'duplication'] });
   // The fate of the messages on their way is already decided.
   steps(model, 60);
-  const [lost, copied] = [count('drop'), count('duplicate')];
+  const lost = count('drop');
+  const copied = count('duplicate');
   expect([lost > 0, copied > 0]).toEqual([true, true]);
   steps(model, 300);
   expect([count('drop'), count('duplicate')]).toEqual([lost, copied]);
@@ -175,7 +176,8 @@ test('the network can be split between any nodes', async () => {
 });
 
 test('a run that plays stops at each event for long enough to read it, and meets the same events as Next step', async () => {
-  const [played, jumped] = [await modelOf(firstSettings), await modelOf(firstSettings)];
+  const played = await modelOf(firstSettings);
+  const jumped = await modelOf(firstSettings);
   const lastEvent = (model: LabModel) =>
     runOf(model)
       .kept()

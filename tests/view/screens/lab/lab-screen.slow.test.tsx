@@ -215,7 +215,8 @@ test('a question says that it brings its own cluster, and the reader gets their 
   preferStillness();
   await open('#protocol=raft&size=4&seed=1&loss=0&copies=0&time=700');
   tap('C', 'Crash');
-  const [seen, there] = [nodes(), moment()];
+  const seen = nodes();
+  const there = moment();
   fireEvent.click(button('What if?'));
   screen.getByText(/^Each question uses its own cluster/);
   fireEvent.click(button('Crash one of three'));
@@ -319,7 +320,8 @@ test('a link to a moment opens the same moment on another device, and is hidden 
   fireEvent.click(button('History'));
   fireEvent.click(button('Copy a link to this moment'));
   const link = screen.getByText(/\/lab\/#protocol=raft/).textContent!;
-  const [seen, there] = [nodes(), moment()];
+  const seen = nodes();
+  const there = moment();
   fireEvent.input(screen.getByRole('slider', { name: 'Moment' }), { target: { value: '0' } });
   expect(screen.queryByText(/\/lab\/#protocol=raft/)).toBeNull();
   cleanup();

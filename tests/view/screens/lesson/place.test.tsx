@@ -74,7 +74,8 @@ test.each([
   ['tab', () => {}],
   ['device', removeAllVisits],
 ])('an old tab follows another %s, and so neither erases its miss nor moves the place back', async (_, forget) => {
-  const [old, other] = [await openTab(), await openTab()];
+  const old = await openTab();
+  const other = await openTab();
   onTestFinished(old.followLog());
   other.answerStep(section.steps[0]!, { choice: 'one', isRight: false });
   for (let step = 1; step < 4; step++) other.forward();

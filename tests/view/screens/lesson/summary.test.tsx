@@ -30,10 +30,8 @@ const module = (await content.module('9.1'))!;
 const section = module.sections[0]!;
 const first = section.steps[0]!;
 const TAKEAWAY = 'A ferry joins two harbours.';
-const [wrong, right] = [
-  { choice: 'one', isRight: false },
-  { choice: 'two', isRight: true },
-];
+const wrong = { choice: 'one', isRight: false };
+const right = { choice: 'two', isRight: true };
 
 let services: FakeServices;
 beforeEach(() => {

@@ -902,10 +902,8 @@ describe('whoever has read the puzzle’s section', () => {
     await read();
     const model = createPuzzleModel(services, fixturePuzzle);
     await model.load('');
-    const [unread, taught] = [
-      { ...fixturePuzzle, id: 'unread', section: 'later' },
-      { ...fixturePuzzle, id: 'taught' },
-    ];
+    const unread = { ...fixturePuzzle, id: 'unread', section: 'later' };
+    const taught = { ...fixturePuzzle, id: 'taught' };
     expect(wayAfterPuzzle(model, null, [fixturePuzzle, unread, taught], '').href).toBe('/puzzles/taught/');
     expect(wayAfterPuzzle(model, null, [fixturePuzzle, unread], '').href).toBe('/puzzles/');
   });

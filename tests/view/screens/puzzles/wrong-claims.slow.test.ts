@@ -82,7 +82,8 @@ describe.each(chosen)('%s', (_, puzzle, round) => {
         await model.load(hash);
         return model;
       };
-      const [first, otherTab] = [await visit(link), await visit(link)];
+      const first = await visit(link);
+      const otherTab = await visit(link);
       for (const action of mistakes[0] ?? []) first.apply(action);
       const stored = () => otherTab.state.value.rows?.[0]?.rounds[round.id]?.open?.wrongClaims;
       await vi.waitFor(() => expect(stored()).toBeGreaterThan(0), { interval: 1 });

@@ -20,7 +20,8 @@ const pairing = { key: keyOf(1), access };
 
 /** It has sent two entries, and then failed to send three more. */
 async function deviceWithUnsent() {
-  const [base, remote] = [fakeServices(), memoryRemote()];
+  const base = fakeServices();
+  const remote = memoryRemote();
   const storage = { isDown: false };
   const write: typeof remote.write = async (...file) =>
     storage.isDown ? failed({ kind: 'unreachable' }) : remote.write(...file);

@@ -270,7 +270,8 @@ test('another host under GitHub is questioned, and the words of a server are sho
 
 test('a stalled upload of pictures gives way to new answers, and is tried again', async () => {
   const remote = memoryRemote();
-  let [stalls, isStalling] = [0, true];
+  let stalls = 0;
+  let isStalling = true;
   const laptop = device({
     ...remote,
     write: (name, ...rest) =>

@@ -35,10 +35,8 @@ test('a retired card is named to a learner who has studied it, with the reason a
 test('an old wording does not hide the new question of a revised card, and stays beneath it', async () => {
   const [first] = (await fixtureContent().deck()).cards;
   if (first === undefined) throw new Error('the deck is empty');
-  const [card, revised] = [
-    { ...first, rev: '1.3' },
-    { ...first, rev: '2.0', prompt: 'The new question?' },
-  ];
+  const card = { ...first, rev: '1.3' };
+  const revised = { ...first, rev: '2.0', prompt: 'The new question?' };
   const log: LogEvent[] = [];
   const rowAfter = (body: EventBody) => {
     log.push(eventAfter(log, 'a', body, at));

@@ -43,7 +43,8 @@ export const broadcast = ({ replicas }: Cluster, client: number, write: string):
 ];
 
 function moveEvents(cluster: Cluster, { before, move, after }: Step): readonly StepEvent[] {
-  const [coordinator, client] = [after.coordinator ?? 0, cluster.nodes.length];
+  const coordinator = after.coordinator ?? 0;
+  const client = cluster.nodes.length;
   const reached = copiesWhere(after, ({ holds }, at) => holds === 'new' && copyAt(before, at).holds !== 'new');
   const held = `write ${cluster.syncsFirst ? 'on disk' : 'in memory'}`;
   switch (move.kind) {

@@ -75,7 +75,8 @@ export function overwriteSearch(
       },
       events: ({ before, move, after: { confirmed, row } }) => {
         if (move === 'skew') return [mark('trouble', cluster.nodes.length + 1, `clock ${SKEW} s behind`)];
-        const [client, isApplied] = [cluster.nodes.length + before.confirmed, row.value === confirmed];
+        const client = cluster.nodes.length + before.confirmed;
+        const isApplied = row.value === confirmed;
         return [
           ...broadcast(cluster, client, `x = ${confirmed}, stamp ${timestampOf(before)}`),
           mark(isApplied ? 'fact' : 'harm', cluster.replicas, `${isApplied ? 'stores' : 'keeps'} x = ${row.value}`),

@@ -83,7 +83,8 @@ function voterEvents(before: Cluster, after: Cluster): readonly StepEvent[] {
 function serverEvents(config: Config, step: Transition<Cluster, ServerMove>): readonly StepEvent[] {
   const { before, move, after } = step;
   const { kind, server: id } = move;
-  const [server, client] = [after.servers[id] as Server, after.servers.length];
+  const server = after.servers[id] as Server;
+  const client = after.servers.length;
   switch (kind) {
     case 'write':
       return [message(client, id, 'COMMIT'), mark('fact', id, heldBy(server))];

@@ -58,7 +58,8 @@ export function eventsOf(config: Config, { before, move, after }: Transition<Sta
 function nodeEvents(config: Config, step: NodeStep): readonly StepEvent[] {
   const { before, move, after } = step;
   const { kind, node } = move;
-  const [machine, client] = [machineIn(after, node), after.machines.length];
+  const machine = machineIn(after, node);
+  const client = after.machines.length;
   switch (kind) {
     case 'write':
     case 'serve':

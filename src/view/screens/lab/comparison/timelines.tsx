@@ -9,7 +9,7 @@ import { timeText } from '#simulation/lab/words.ts';
 import { Crown } from '#view/ui/drawing/parts.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { hueOfTerm } from '#content/figures/term-hues.ts';
-import css from './comparison.module.css';
+import styles from './comparison.module.css';
 
 interface TimelinesProps {
   readonly comparison: Comparison;
@@ -51,18 +51,21 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
     if (nearest) onOpen(side, nearest);
   };
   return (
-    <div class={css.timelines} style={{ '--names': longestName === 0 ? '0px' : `${Math.min(longestName, 9) + 1.5}ch` }}>
-      <p class={css.topic}>
+    <div
+      class={styles.timelines}
+      style={{ '--names': longestName === 0 ? '0px' : `${Math.min(longestName, 9) + 1.5}ch` }}
+    >
+      <p class={styles.topic}>
         {topicOf(setUp).title}
         {held.length > 1 && ', where equal states share a colour'}.
         {showsOutcomes && ' A request succeeds at ✓, and is rejected or times out at ✕.'} Tap to watch.
       </p>
       {(['own', 'changed'] as const).map((side) => (
-        <div key={side} class={css.run}>
+        <div key={side} class={styles.run}>
           <button
             type="button"
             data-print="yes"
-            class={css.name}
+            class={styles.name}
             onClick={() => onOpen(side, firstFaultOf(comparison[side]))}
           >
             <span class="hidden-text">Watch: </span>
@@ -77,9 +80,9 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
           />
         </div>
       ))}
-      <div class={css.axis} aria-hidden="true">
+      <div class={styles.axis} aria-hidden="true">
         {faults.map(([first], index) => (
-          <b key={index} class={css.number} style={{ left: percent(scale(first?.at ?? 0)) }}>
+          <b key={index} class={styles.number} style={{ left: percent(scale(first?.at ?? 0)) }}>
             {index + 1}
           </b>
         ))}
@@ -87,10 +90,10 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
         <span>{timeText(until, setUp.entry)}</span>
       </div>
       {faults.length > 0 && (
-        <ol class={css.faults} aria-label="Faults in both runs">
+        <ol class={styles.faults} aria-label="Faults in both runs">
           {faults.map((group, index) => (
             <li key={index}>
-              <b class={css.number} aria-hidden="true">
+              <b class={styles.number} aria-hidden="true">
                 {index + 1}
               </b>
               {group.map(({ at }) => `${timeText(at, setUp.entry)}: ${faultsText(original, at)}.`).join(' ')}
@@ -128,10 +131,10 @@ function Lanes({
     onTap((clientX - left) / width);
   };
   return (
-    <div class={css.lanes} aria-hidden="true" data-timeline data-single={lanes.length === 1} onClick={tap}>
+    <div class={styles.lanes} aria-hidden="true" data-timeline data-single={lanes.length === 1} onClick={tap}>
       {lanes.map(({ name, stretches }) => (
-        <div key={name} class={css.lane}>
-          <span class={css.node}>{name}</span>
+        <div key={name} class={styles.lane}>
+          <span class={styles.node}>{name}</span>
           {stretches.map((stretch, index) => (
             <Bar
               key={index}
@@ -144,16 +147,16 @@ function Lanes({
         </div>
       ))}
       {faults.map((fault) => (
-        <i key={fault.at} class={css.fault} style={at(fault.at)} />
+        <i key={fault.at} class={styles.fault} style={at(fault.at)} />
       ))}
       {elections
         .filter((crown) => scale(crown.at) > 0)
         .map((crown, index) => (
-          <svg key={index} class={css.crown} style={at(crown.at)} viewBox="-10 -8 20 16">
+          <svg key={index} class={styles.crown} style={at(crown.at)} viewBox="-10 -8 20 16">
             <Crown at={[0, 0]} />
           </svg>
         ))}
-      {foundAt !== null && <i class={css.found} style={at(foundAt)} />}
+      {foundAt !== null && <i class={styles.found} style={at(foundAt)} />}
     </div>
   );
 }
@@ -164,7 +167,7 @@ const Outcomes = ({ requests, scale }: Pick<Timeline, 'requests'> & Pick<LanesPr
       ({ endedAt, hasFailed }, index) =>
         endedAt !== null &&
         scale(endedAt) > 0 && (
-          <span key={index} class={css.outcome} data-failed={hasFailed} style={{ left: percent(scale(endedAt)) }}>
+          <span key={index} class={styles.outcome} data-failed={hasFailed} style={{ left: percent(scale(endedAt)) }}>
             <Icon name={hasFailed ? 'cross' : 'check'} />
           </span>
         ),
@@ -184,7 +187,7 @@ function Bar({ stretch: { label, tone }, held, from, until }: BarProps) {
   const letters = tone === 'held' ? Math.min(label.length, LEAST_LETTERS) : label.length;
   return (
     <span
-      class={css.bar}
+      class={styles.bar}
       data-tone={tone}
       data-hue={tone === 'held' ? hueOfTerm(3 + held.indexOf(label)) : undefined}
       style={{ left: percent(from), width: percent(until - from) }}

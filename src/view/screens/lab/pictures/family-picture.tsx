@@ -5,15 +5,15 @@ import type { LabModel } from '../lab-model.ts';
 import { Holdings } from './holdings.tsx';
 import { LeasePicture } from './lease-picture.tsx';
 import { LogPicture } from './log-picture.tsx';
-import css from './pictures.module.css';
+import styles from './pictures.module.css';
 
 /** What the nodes hold, in the form that explains their family of protocols. It scrolls if it lacks room. */
 export function FamilyPicture({ model, moment }: { readonly model: LabModel; readonly moment: Moment }) {
   const slot = useRef<HTMLDivElement>(null);
   const { height } = useStageRoom(slot);
   return (
-    <div class={css.slot} ref={slot} data-node-state>
-      <div class={css.card} style={{ height: `${height}px` }} role="group" aria-label="Node state" tabIndex={0}>
+    <div class={styles.slot} ref={slot} data-node-state>
+      <div class={styles.card} style={{ height: `${height}px` }} role="group" aria-label="Node state" tabIndex={0}>
         {pictureOf(model, moment)}
       </div>
     </div>

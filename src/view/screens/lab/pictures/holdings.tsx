@@ -2,7 +2,7 @@ import { factOf, roleOf, summaryOf } from '#simulation/lab/guides/guide.ts';
 import type { Moment } from '#simulation/lab/moment.ts';
 import type { FactColumn, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import { hueOfTerm } from '#content/figures/term-hues.ts';
-import css from './pictures.module.css';
+import styles from './pictures.module.css';
 
 /** So many cells of a row are shown, the newest last. */
 const MOST_CELLS = 7;
@@ -20,7 +20,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
     .map((node) => ({ node, summary: summaryOf(config, world, node) }));
   if (!isCompared) {
     return (
-      <dl class={css.holdings}>
+      <dl class={styles.holdings}>
         {nodes.map(({ node, summary }) => (
           <div key={node}>
             <dt>{names[node]}</dt>
@@ -28,7 +28,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
               {summary.facts?.map(({ name, value }) => (
                 <span key={name}>
                   {name}{' '}
-                  <b key={value} class={css.value}>
+                  <b key={value} class={styles.value}>
                     {value}
                   </b>{' '}
                 </span>
@@ -55,7 +55,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
   return (
     <>
       <table
-        class={css.replicas}
+        class={styles.replicas}
         aria-label="The replicas"
         data-pair={nodes.length < 3}
         style={{ '--rows': nodes.length }}
@@ -83,7 +83,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
                     {value === undefined ? (
                       '–'
                     ) : (
-                      <b key={value} class={css.value}>
+                      <b key={value} class={styles.value}>
                         {value}
                       </b>
                     )}
@@ -100,7 +100,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
         </tbody>
       </table>
       {nodes.length > 1 && (
-        <p class={css.legend}>
+        <p class={styles.legend}>
           {groups.length === 1 ? 'They’re all in the same state.' : `They’re in ${groups.length} different states.`}
         </p>
       )}
@@ -116,7 +116,7 @@ function Cells({ summary: { row }, isShort = false }: { readonly summary: NodeSu
     <>
       {cells.length > most && `${cells.length - most} earlier, then `}
       {cells.slice(-most).map(({ text, tag, mark }, index) => (
-        <b key={`${index} ${text} ${tag}`} class={css.value} data-mark={mark}>
+        <b key={`${index} ${text} ${tag}`} class={styles.value} data-mark={mark}>
           {text}
           {tag !== undefined && <small> {tag}</small>}
           <span class="hidden-text">{mark ? `, ${mark}; ` : '; '}</span>

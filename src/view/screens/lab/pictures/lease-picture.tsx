@@ -1,7 +1,7 @@
 import { leaseBarsAt, type Bar } from '#simulation/lab/pictures/lease-bars.ts';
 import type { LabModel } from '../lab-model.ts';
 import { useMovingMoment } from '../use-frames.ts';
-import css from './pictures.module.css';
+import styles from './pictures.module.css';
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
@@ -12,7 +12,7 @@ export function LeasePicture({ model }: { readonly model: LabModel }) {
   const { now, rows } = leaseBarsAt(moment);
   return (
     <>
-      <dl class={css.leases}>
+      <dl class={styles.leases}>
         {rows.map(({ node, bars, state }) => (
           <div key={node}>
             <dt>{moment.setUp.names[node]}</dt>
@@ -20,7 +20,7 @@ export function LeasePicture({ model }: { readonly model: LabModel }) {
               {state}
               <span class="hidden-text">{earlierText(bars, now)}</span>
             </dd>
-            <dd class={css.track} aria-hidden="true">
+            <dd class={styles.track} aria-hidden="true">
               {bars.map(({ kind, label, from, until }, index) => (
                 <i key={index} data-bar={kind} style={{ left: percent(from), width: percent(until - from) }}>
                   {kind !== 'stopped' && <span>{label}</span>}
@@ -31,7 +31,7 @@ export function LeasePicture({ model }: { readonly model: LabModel }) {
           </div>
         ))}
       </dl>
-      <p class={css.axis} aria-hidden="true">
+      <p class={styles.axis} aria-hidden="true">
         <span>earlier</span>
         <span style={{ left: percent(now) }}>now</span>
         <span>time left</span>

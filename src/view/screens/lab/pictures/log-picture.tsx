@@ -5,7 +5,7 @@ import type { Cell } from '#simulation/simulator/node-summary.ts';
 import { useIsWide } from '#view/ui/layout/use-media.ts';
 import { LogEntry } from '#view/figures/stage/log-entry.tsx';
 import { termHuesAt } from '../term-hues-at.ts';
-import css from './pictures.module.css';
+import styles from './pictures.module.css';
 
 /** A row for each server and a column for each index. Below the logs stand the entries that they have lost, struck out. */
 export function LogPicture({ moment }: { readonly moment: Moment }) {
@@ -31,7 +31,7 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
     const cells = columns.map((index) => (isStruck ? row.struck.get(index ?? 0) : row.cells[(index ?? 0) - 1]));
     if (!isStruck && row.cells.length > 0 && !cells.some(Boolean)) {
       return (
-        <td class={css.earlier} colSpan={columns.length}>
+        <td class={styles.earlier} colSpan={columns.length}>
           ends at entry {row.cells.length}
         </td>
       );
@@ -62,7 +62,7 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
   return (
     <>
       <table
-        class={css.logs}
+        class={styles.logs}
         aria-label="Logs"
         data-kind="logs"
         data-names={hasLongNames}
@@ -86,7 +86,7 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
             </tr>
           ))}
           {[...new Map(losers.map((row) => [lost(row), row]))].map(([key, row]) => (
-            <tr key={key} class={css.struck}>
+            <tr key={key} class={styles.struck}>
               <th scope="row">
                 {losers.flatMap((each) => (lost(each) === key ? setUp.names[each.node] : [])).join(', ')} had
               </th>
@@ -96,10 +96,10 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
         </tbody>
       </table>
       {hasTerms && losers.length === 0 && (
-        <p class={css.legend} aria-hidden="true">
+        <p class={styles.legend} aria-hidden="true">
           <span>T = term</span>
           <span>
-            filled = <span class={css.spare}>known as </span>committed
+            filled = <span class={styles.spare}>known as </span>committed
           </span>
           <span data-sign="dot">match index</span>
         </p>

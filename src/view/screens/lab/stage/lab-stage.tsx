@@ -7,7 +7,7 @@ import { momentText } from '#simulation/lab/words.ts';
 import { canvas } from '#view/ui/drawing/canvas.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import type { LabModel } from '../lab-model.ts';
-import css from './lab-stage.module.css';
+import styles from './lab-stage.module.css';
 import { Moving } from './moving.tsx';
 import { looksAt, type NodeLook } from './node-look.ts';
 import { Islands, wiresAt } from './wires.tsx';
@@ -28,7 +28,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
   const { time, move } = momentText(moment);
   return (
     <div
-      class={css.stage}
+      class={styles.stage}
       style={{ '--height': `${room.height}px` }}
       ref={frame}
       role="group"
@@ -40,7 +40,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
           <Caption key={look.node} {...look} />
         ))}
       </Stage>
-      <svg class={classNames(canvas, css.moving)} aria-hidden="true">
+      <svg class={classNames(canvas, styles.moving)} aria-hidden="true">
         <Moving model={model} looks={looks} room={room} onMessage={onMessage} />
       </svg>
       {setUp.order.map((node) => {
@@ -49,7 +49,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
           <button
             key={node}
             type="button"
-            class={css.target}
+            class={styles.target}
             style={{ left: `${place.at[0]}px`, top: `${place.at[1]}px`, width: `${48 + 2 * place.half}px` }}
             data-node={setUp.names[node]}
             onClick={() => onNode(node)}
@@ -58,11 +58,11 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
           </button>
         );
       })}
-      <span class={css.time} data-moment>
+      <span class={styles.time} data-moment>
         {time ?? move}
         {time && <span class="hidden-text"> · {move}</span>}
       </span>
-      <button type="button" class={css.messages} onClick={() => onMessage(null)}>
+      <button type="button" class={styles.messages} onClick={() => onMessage(null)}>
         {model.isPlaying.value ? 'Messages' : `Messages (${world.network.length})`}
       </button>
     </div>
@@ -71,7 +71,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
 
 const Caption = ({ caption, hue, status }: NodeLook) =>
   caption && (
-    <text class={css.caption} x={caption.box[0][0]} y={caption.box[0][1]} data-hue={hue} data-status={status}>
+    <text class={styles.caption} x={caption.box[0][0]} y={caption.box[0][1]} data-hue={hue} data-status={status}>
       {caption.text}
     </text>
   );

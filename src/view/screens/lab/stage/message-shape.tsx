@@ -1,5 +1,5 @@
 import type { ShownKind } from '#simulation/lab/guides/guide.ts';
-import css from './lab-stage.module.css';
+import styles from './lab-stage.module.css';
 
 type Shape = readonly [outline: string, sign: string];
 
@@ -17,7 +17,7 @@ const shapes: Readonly<Record<ShownKind, Shape>> = {
 export function MessageShape({ kind }: { readonly kind: ShownKind }) {
   const [outline, sign] = shapes[kind];
   return (
-    <g class={css.shape} data-kind={kind}>
+    <g class={styles.shape} data-kind={kind}>
       <path d={outline} />
       <path d={sign} />
     </g>

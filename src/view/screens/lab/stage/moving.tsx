@@ -7,7 +7,7 @@ import { messagesAt, pillSize, type DrawnMessage } from './drawn-messages.ts';
 import { MessageShape } from './message-shape.tsx';
 import type { NodeLook } from './node-look.ts';
 import { along, degreesOf, outline, RIM, wirePath, type StageRoom } from '#view/figures/stage/places.ts';
-import css from './lab-stage.module.css';
+import styles from './lab-stage.module.css';
 
 interface MovingProps {
   readonly model: LabModel;
@@ -31,7 +31,7 @@ export function Moving({ model, looks, room, onMessage }: MovingProps) {
           share > 0 && (
             <path
               key={node}
-              class={css.timer}
+              class={styles.timer}
               data-hue={hue}
               d={outline(place, RIM - 1)}
               pathLength={1}
@@ -49,16 +49,16 @@ export function Moving({ model, looks, room, onMessage }: MovingProps) {
         return (
           <g
             key={key}
-            class={css.message}
+            class={styles.message}
             data-message={kind}
             data-state={state}
             transform={`translate(${at.join(' ')})`}
             onClick={state === 'cause' || state === 'lost' ? undefined : () => onMessage(key)}
           >
             {label === null ? (
-              <circle class={css.touch} r={16} />
+              <circle class={styles.touch} r={16} />
             ) : (
-              <rect class={css.pill} x={-width / 2} y={-10} width={width} height={20} rx={10} />
+              <rect class={styles.pill} x={-width / 2} y={-10} width={width} height={20} rx={10} />
             )}
             <g transform={label === null ? 'scale(0.9)' : `translate(${12 - width / 2} 0) scale(0.75)`}>
               {state === 'lost' ? <Cross at={[0, 0]} /> : <MessageShape kind={kind} />}
@@ -76,7 +76,7 @@ function Wire({ from, to, state }: Pick<DrawnMessage, 'from' | 'to' | 'state'>) 
   if (state === 'lost') {
     return (
       <path
-        class={css.carrying}
+        class={styles.carrying}
         data-state={state}
         d={`M${along(from, to, 0).join(' ')}L${along(from, to, 0.5).join(' ')}`}
       />
@@ -84,7 +84,7 @@ function Wire({ from, to, state }: Pick<DrawnMessage, 'from' | 'to' | 'state'>) 
   }
   const degrees = degreesOf(from.at, to.at);
   return (
-    <g class={css.carrying} data-state={state}>
+    <g class={styles.carrying} data-state={state}>
       <path d={wirePath(from, to)} />
       <path d="M-6-4L0 0l-6 4" transform={`translate(${along(from, to, 1, [4, 4]).join(' ')}) rotate(${degrees})`} />
     </g>

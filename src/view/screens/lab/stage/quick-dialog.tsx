@@ -1,7 +1,7 @@
 import { useRef } from 'preact/hooks';
 import { Dialog, type DialogProps } from '#view/ui/controls/dialog.tsx';
 import { coverPage } from './cover-page.ts';
-import css from './quick-dialog.module.css';
+import styles from './quick-dialog.module.css';
 
 /** Safari and older browsers do not have it. */
 declare const CloseWatcher: (new () => EventTarget & { destroy: () => void }) | undefined;
@@ -13,9 +13,9 @@ declare const CloseWatcher: (new () => EventTarget & { destroy: () => void }) | 
 export function QuickDialog(props: Pick<DialogProps, 'title' | 'onClose' | 'children'>) {
   const layer = useRef<HTMLDivElement>(null);
   return (
-    <div class={css.layer} ref={layer}>
+    <div class={styles.layer} ref={layer}>
       <div
-        class={css.scrim}
+        class={styles.scrim}
         aria-hidden="true"
         onMouseDown={leaveFocus}
         onClick={() => cancel(layer.current?.querySelector('dialog'))}

@@ -40,6 +40,7 @@ export function placesIn(
 
 /** Stretches numbers so that they fill a range. If they are all equal, they stand in its middle. */
 function spread(values: readonly number[], from: number, to: number): readonly number[] {
-  const [least, most] = [Math.min(...values), Math.max(...values)];
+  const least = Math.min(...values);
+  const most = Math.max(...values);
   return values.map((value) => from + (to - from) * (most - least < 1e-6 ? 0.5 : (value - least) / (most - least)));
 }

@@ -4,7 +4,7 @@ import { islandsOf } from '#simulation/lab/cut-links.ts';
 import { summaryOf } from '#simulation/lab/guides/guide.ts';
 import type { Moment } from '#simulation/lab/moment.ts';
 import { isCut } from '#simulation/simulator/world.ts';
-import css from './lab-stage.module.css';
+import styles from './lab-stage.module.css';
 import type { NodeLook } from './node-look.ts';
 
 interface IslandsProps {
@@ -34,7 +34,7 @@ export function Islands({ moment: { setUp, world }, looks, room }: IslandsProps)
       {islandsOf(world, setUp.order).map((nodes) => {
         const path = islandPath(nodes.map(place), looks, room);
         return (
-          <g key={nodes.join()} class={css.island} data-island>
+          <g key={nodes.join()} class={styles.island} data-island>
             <path d={path} />
             <path d={path} />
           </g>

@@ -11,7 +11,7 @@ import type { LessonModel } from '../lesson-model.ts';
 import type { ReadContent } from '../lesson-places.ts';
 import { recordOf } from '../lesson-state.ts';
 import { missingFigure, TextBlock } from '../text-block.tsx';
-import css from './article.module.css';
+import styles from './article.module.css';
 import { KeysWhileFocused } from './keys-while-focused.tsx';
 import { loadHashRing, loadModelMap, loadOwnWords } from './load-figures.ts';
 import { Question } from './question.tsx';
@@ -30,13 +30,13 @@ export function ArticleBlock({ block, content, model }: ArticleBlockProps): VNod
       return <PredictedFigure figure={block} {...{ isAnswered, question }} />;
     case 'hash-ring':
       return (
-        <div id={block.id} class={css.figure}>
+        <div id={block.id} class={styles.figure}>
           <Deferred load={loadHashRing} props={{ block }} ifMissing={missingFigure('A hash ring')} />
         </div>
       );
     case 'models':
       return (
-        <div id={block.id} class={css.figure}>
+        <div id={block.id} class={styles.figure}>
           <KeysWhileFocused>
             <Deferred load={loadModelMap} props={{ block }} />
           </KeysWhileFocused>
@@ -82,7 +82,7 @@ function PredictedFigure({ figure, isAnswered, question }: PredictedFigureProps)
   const { id, title, shownBefore, again, outcome } = figure;
   const [first, second] = [figure, again].map((run) => run?.events.at(-1)?.text);
   return (
-    <div id={id} class={`stack loose ${css.figure}`}>
+    <div id={id} class={`stack loose ${styles.figure}`}>
       <RunFigure run={figure} title={title} stopsAt={isAnswered ? undefined : shownBefore} />
       {question(`The diagram now ends with: ${first}${again ? ` A second run below ends with: ${second}` : ''}`)}
       {isAnswered && again && (

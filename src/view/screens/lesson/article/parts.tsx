@@ -14,7 +14,7 @@ import { Bookmark } from '../bookmarks.tsx';
 import type { LessonData } from '../lesson-places.ts';
 import type { OnePageProps } from '../one-page.tsx';
 import { ArticleBlock } from './article-block.tsx';
-import css from './article.module.css';
+import styles from './article.module.css';
 import { Question } from './question.tsx';
 
 interface StepProps extends OnePageProps {
@@ -27,7 +27,7 @@ export function OpeningQuestion({ section, step, model, bookmarks }: StepProps):
   const written = rulesOf(ask).marking?.options?.(ask) ?? [];
   const options = written.map((option) => (option.isRight ? { ...option, why } : option));
   return (
-    <div class={`stack ${css.part}`} data-lesson-text>
+    <div class={`stack ${styles.part}`} data-lesson-text>
       {bannerOf(step)}
       <div id={id} class="stack loose">
         {text && <Prose as="p" class="read" text={text} />}
@@ -63,7 +63,7 @@ export function Part(props: StepProps & { readonly page: NonNullable<LessonStep[
     </Fragment>
   );
   return (
-    <section class={`stack ${css.part}`} data-lesson-text>
+    <section class={`stack ${styles.part}`} data-lesson-text>
       {headingOf(section, step)}
       {bannerOf(step)}
       {recalled && (

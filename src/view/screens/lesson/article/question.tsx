@@ -14,7 +14,7 @@ import { FootAction } from '#view/ui/layout/study-foot.tsx';
 import { useHeldPlace } from '#view/ui/layout/use-held-place.ts';
 import type { LessonModel } from '../lesson-model.ts';
 import { recordOf, type StepRecord } from '../lesson-state.ts';
-import css from './article.module.css';
+import styles from './article.module.css';
 import { KeysWhileFocused } from './keys-while-focused.tsx';
 
 interface QuestionProps {
@@ -49,14 +49,14 @@ export function Question(props: QuestionProps): VNode {
   const folded = options.filter((option) => !rows.some((row) => row.id === option.id));
   return (
     <KeysWhileFocused>
-      <div class={css.question} ref={box} data-predicts={isOpen && ending !== undefined}>
+      <div class={styles.question} ref={box} data-predicts={isOpen && ending !== undefined}>
         {facts && <Prose as="p" class="read" text={facts} />}
         <p class="ask">
           <Prose as="span" id={promptId} text={question} />
         </p>
         <TryList labelledBy={promptId} options={rows} onTap={isOpen ? answer : undefined} />
         {isOpen && (
-          <div class={css.showAnswer}>
+          <div class={styles.showAnswer}>
             <FootAction describedBy={promptId} onClick={() => answer()}>
               Show answer
             </FootAction>
@@ -114,7 +114,7 @@ function Verdict({ turn, before, after, children }: VerdictProps): VNode {
     if (turn > 0) bringIntoView(words.current, 'nearest');
   }, [turn]);
   return (
-    <div class={css.verdict} ref={words} data-verdict="">
+    <div class={styles.verdict} ref={words} data-verdict="">
       <p>
         <span class="hidden-text">{plainText(before)} </span>
         {children}

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
-import css from './article.module.css';
+import styles from './article.module.css';
 
 /** A line under the header that grows as the reader scrolls. It sets its own style, so that scrolling renders nothing. */
 export function ReadingProgress(): VNode {
@@ -14,5 +14,5 @@ export function ReadingProgress(): VNode {
     follow();
     return onWindowEvents({ scroll: follow });
   }, []);
-  return <div class={css.progress} ref={bar} />;
+  return <div class={styles.progress} ref={bar} />;
 }

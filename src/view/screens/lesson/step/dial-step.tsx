@@ -4,7 +4,7 @@ import { changedPicture } from '#content/figures/picture-changes.ts';
 import type { AskOf } from '#content/lessons/step.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
-import css from './dial.module.css';
+import styles from './dial.module.css';
 import { Dial } from './dial.tsx';
 import { pickingOf } from './picking.tsx';
 import { StepFrame } from './step-frame.tsx';
@@ -47,7 +47,7 @@ function DialStep(props: WidgetProps<AskOf<'dial'>, Picked>) {
         <>
           <PictureView picture={shown} states={pictures.states} />
           {readings.length > 0 && (
-            <p class={css.readings}>
+            <p class={styles.readings}>
               {figuresAt(options.indexOf(chosen)).map(([value, reading]) => (
                 <span key={reading}>
                   <b>{value}</b> {reading}{' '}

@@ -3,7 +3,7 @@ import { KeyHint } from '#view/ui/controls/key-hint.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { withUnits } from '#view/ui/text/with-units.tsx';
-import css from './dial.module.css';
+import styles from './dial.module.css';
 
 interface Position {
   readonly id: string;
@@ -42,7 +42,7 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
     if (id && id !== chosen) onTurn(id);
   };
   return (
-    <div class={css.dial} role="radiogroup" aria-labelledby={group}>
+    <div class={styles.dial} role="radiogroup" aria-labelledby={group}>
       <span id={group}>{name}</span>
       <div
         onPointerDown={({ clientX, clientY }) => (press.current = { x: clientX, y: clientY, isDragging: false })}

@@ -15,7 +15,7 @@ import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { useIsSplit } from '#view/ui/layout/use-media.ts';
 import { loadSetUp, type MoveSetUp } from './move-set-up.ts';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
-import css from './step.module.css';
+import styles from './step.module.css';
 import type { WidgetProps } from './widget.ts';
 
 const NO_MOVES = [] as const;
@@ -33,7 +33,7 @@ export function MoveStage(props: MoveStageProps) {
     loadSetUp(props.ask).then(keepSetUp, () => {});
   }, []);
   const { picture, ...parts } = useMoves(props, setUp);
-  return <StepFrame {...props} {...parts} diagram="board" picture={<div class={css.stage}>{picture}</div>} />;
+  return <StepFrame {...props} {...parts} diagram="board" picture={<div class={styles.stage}>{picture}</div>} />;
 }
 
 /** The board has the moves so far, or a lost attempt until the reader undoes a move, and in the end a way to the goal. */
@@ -116,7 +116,7 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
         onWords={isSplit ? setTapWords : undefined}
       />
     ),
-    controls: isSplit && <p class={css.narration}>{tapWords ?? caption}</p>,
+    controls: isSplit && <p class={styles.narration}>{tapWords ?? caption}</p>,
   };
 }
 

@@ -4,7 +4,7 @@ import type { MadeMoves } from '#content/actions/move.ts';
 import type { AskOf } from '#content/lessons/step.ts';
 import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
 import { StepFrame } from './step-frame.tsx';
-import css from './step.module.css';
+import styles from './step.module.css';
 import type { ActionWidget } from './widget.ts';
 
 const loadStage = import.meta.env.WITHOUT_LAB ? leftOut : async () => (await import('./move-stage.tsx')).MoveStage;
@@ -15,7 +15,7 @@ export const moveWidget: ActionWidget<AskOf<'move'>, MadeMoves> = {
     const framed = { ...props, layout: 'picture' } as const;
     return (
       <Deferred load={loadStage} props={framed}>
-        <StepFrame {...framed} diagram="board" picture={<div class={css.stage} />} />
+        <StepFrame {...framed} diagram="board" picture={<div class={styles.stage} />} />
       </Deferred>
     );
   },

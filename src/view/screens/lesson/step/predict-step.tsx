@@ -8,7 +8,7 @@ import { scrollBehavior } from '#view/ui/layout/bring-into-view.ts';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
 import { StepWithOptions } from './step-options.tsx';
-import css from './step.module.css';
+import styles from './step.module.css';
 import type { ActionWidget, WidgetProps } from './widget.ts';
 
 const loadRunDialog = async () => (await import('#view/figures/player/run-dialog.tsx')).RunDialog;
@@ -35,7 +35,7 @@ function PredictStep(props: WidgetProps<AskOf<'predict'>, Picked>) {
         {...props}
         options={options}
         picture={
-          <div class={css.run}>
+          <div class={styles.run}>
             <RunDiagram {...{ run, until }} isOpen={!answer} selected={until > 0 ? until - 1 : null} title={title} />
             <ol class="hidden-text" aria-label="What happened">
               {run.events.slice(0, answer ? undefined : shownBefore).map(({ text }, index) => (

@@ -8,7 +8,7 @@ import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
 import { usePinnedPicture } from './keep-in-view.ts';
-import css from './step.module.css';
+import styles from './step.module.css';
 import { AnswerVerdict, type Judged, MissVerdict } from './verdicts.tsx';
 
 /** Where the buttons below a step lead. */
@@ -62,19 +62,19 @@ export function StepFrame(props: StepFrameProps) {
   return (
     <>
       <article
-        class={css.step}
+        class={styles.step}
         data-layout={layout}
         data-step={step.ask?.kind ?? 'read'}
         data-state={ask && state}
         data-unanswered={isOpen || undefined}
       >
         <Words {...props} hasVerdict={hasVerdict} />
-        <div class={css.picture} data-diagram={picture ? diagram : undefined} ref={pinned}>
+        <div class={styles.picture} data-diagram={picture ? diagram : undefined} ref={pinned}>
           {picture}
         </div>
-        {controls && <div class={css.controls}>{controls}</div>}
+        {controls && <div class={styles.controls}>{controls}</div>}
         {hasVerdict && !placesVerdicts && (
-          <div class={css.verdicts}>
+          <div class={styles.verdicts}>
             {mistake && <MissVerdict {...props} />}
             {answer && <AnswerVerdict {...props} />}
           </div>
@@ -97,7 +97,7 @@ function Words({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly h
   const hasStory = step.text !== undefined || !ask;
   return (
     <>
-      <div class={css.story} data-lesson-text>
+      <div class={styles.story} data-lesson-text>
         <div
           id={layout === 'form' ? undefined : step.id}
           aria-describedby={ask && questionId}
@@ -107,9 +107,9 @@ function Words({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly h
         </div>
       </div>
       {ask && (
-        <p class={css.question} id={questionId} {...(!hasStory && opening)}>
+        <p class={styles.question} id={questionId} {...(!hasStory && opening)}>
           <Prose text={ask.prompt} />
-          {hint !== undefined && <span class={css.hint}> {hint}</span>}
+          {hint !== undefined && <span class={styles.hint}> {hint}</span>}
         </p>
       )}
     </>
