@@ -37,7 +37,8 @@ export function settleGuides(puzzle: Puzzle, options: Options): SettledGuides {
 }
 
 function checkAndPrint({ id }: Puzzle, round: Round, { limit, isVerbose }: Options): GuideCheck | undefined {
-  const [game, { truth }] = [gameFor(round.system), round];
+  const game = gameFor(round.system);
+  const { truth } = round;
   if (!game.ok || !truth) return undefined;
   console.log(`\n${id} / ${round.id}`);
   const issues = guideNameIssues({ file: '', path: '', value: round }, game.value);

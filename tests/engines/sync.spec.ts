@@ -29,7 +29,8 @@ test('two devices exchange their progress through a repository', async ({ site, 
   const github = await startFakeGitHub();
   try {
     const code = codeOf({ access: (await github.newStorage()).access, key: newKey() });
-    const [{ screen: laptop }, { screen: phone }] = [await newDevice(), await newDevice()];
+    const { screen: laptop } = await newDevice();
+    const { screen: phone } = await newDevice();
     await chooseSetting(laptop, site.url, 'Dark');
     await chooseSetting(phone, site.url, 'Light');
     await join(laptop, site.url, code);

@@ -53,7 +53,8 @@ function ourCourseWithAdditions(): string {
   const module = '5.1';
   const concept = 'added-concept';
   const cardsFile = 'modules/5.1/cards/slow-or-dead.json';
-  const [{ cards }, released] = [read(cardsFile), read('released.json')];
+  const { cards } = read(cardsFile);
+  const released = read('released.json');
   const first = cards.find(({ id }: { id: string }) => id in released);
   const others = cards.filter((each: object) => each !== first);
   const { paragraph } = first;

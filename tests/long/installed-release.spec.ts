@@ -99,7 +99,8 @@ test(
     await restoreBackup(page, site.url, sample('weeks-3c1a735d.jsonl'));
     await installed(page);
     await leaveThingsOpen(page);
-    const [{ events }, due] = [await stored(page), await dueDays(page)];
+    const { events } = await stored(page);
+    const due = await dueDays(page);
 
     await open(page, '');
     await site.replace(thisVersion);

@@ -25,7 +25,8 @@ const middleOf = (target: Locator) =>
 /** Moves a finger straight up or down, from one element to the height of another. */
 async function swipe(from: Locator, to: Locator, end: 'touchEnd' | 'touchCancel' = 'touchEnd'): Promise<void> {
   const browser = await from.page().context().newCDPSession(from.page());
-  const [{ x, y }, goal] = [await middleOf(from), await middleOf(to)];
+  const { x, y } = await middleOf(from);
+  const goal = await middleOf(to);
   for (let step = 0; step <= 10; step++) {
     const touchPoints = [{ x, y: y + ((goal.y - y) * step) / 10 }];
     await browser.send('Input.dispatchTouchEvent', { type: step === 0 ? 'touchStart' : 'touchMove', touchPoints });

@@ -133,7 +133,8 @@ describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b
 
     test('a learner at any step misses no main step that they had not reached, and goes back no further than that', () => {
       expect(steps.length).toBeGreaterThan(150);
-      const [missed, repeated]: [string[], string[]] = [[], []];
+      const missed: string[] = [];
+      const repeated: string[] = [];
       for (const { path, screen, id, section } of steps) {
         const order = steps.filter((each) => each.path === path).map((each) => each.id);
         const stepIndex = order.indexOf(id);

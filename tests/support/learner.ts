@@ -159,7 +159,8 @@ export function createLearner(content: ContentService, now: Instant) {
 
     /** The whole log, as a backup that the app can restore. */
     backup: async () => {
-      const [log, { device }] = [valueOf(await progress.events()), valueOf(await progress.summary())];
+      const log = valueOf(await progress.events());
+      const { device } = valueOf(await progress.summary());
       return writeBackup(log, device, now.at);
     },
   };

@@ -75,7 +75,8 @@ async function* measureDays(
   const gradesOf = (day: number) => grades.slice(day * REVIEWS_PER_DAY, (day + 1) * REVIEWS_PER_DAY);
   const grade = grades[0] as EventBody;
   const duringFirst = await call('gradeDuringSync', 'laptop', pairing, grade, end);
-  const [sent, received]: [number[], number[]] = [[], []];
+  const sent: number[] = [];
+  const received: number[] = [];
   for (let day = 1; day <= days; day++) {
     await call('study', 'phone', gradesOf(day), end + day * DAY_MS);
     sent.push((await trafficOf('phone')).bytes);

@@ -18,7 +18,8 @@ const CHINESE_OR_JAPANESE = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=
 parser.inline.State = class extends parser.inline.State {
   override scanDelims(start: number, canSplitWord: boolean): ReturnType<StateInline['scanDelims']> {
     const signs = super.scanDelims(start, canSplitWord);
-    const [before = ' ', after = ' '] = [this.src[start - 1], this.src[start + signs.length]];
+    const before = this.src[start - 1] ?? ' ';
+    const after = this.src[start + signs.length] ?? ' ';
     if (!canSplitWord || !CHINESE_OR_JAPANESE.test(before + after)) return signs;
     return { ...signs, can_open: /\S/.test(after), can_close: /\S/.test(before) };
   }

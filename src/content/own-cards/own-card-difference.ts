@@ -99,7 +99,7 @@ function changedAmong(words: readonly Token[], others: readonly Token[]): Readon
         : Math.max(commonFrom(our + 1, their), commonFrom(our, their + 1));
     }
   }
-  for (let [our, their] = [0, 0]; our < ours.length && their < theirs.length;) {
+  for (let our = 0, their = 0; our < ours.length && their < theirs.length;) {
     if (isSame(our, their)) {
       changed.delete(ours[our++] as Token);
       their++;

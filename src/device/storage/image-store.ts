@@ -83,7 +83,8 @@ export function openImageStore(name: string): ImageStore {
     if (!stored.ok) return stored;
     const ids = new Set(stored.value.keys());
     let bytes = totalOf(stored.value);
-    let [batch, flushAt]: [CardImage[], number] = [[], bytes + BYTES_PER_TRANSACTION];
+    let batch: CardImage[] = [];
+    let flushAt: number = bytes + BYTES_PER_TRANSACTION;
     const flush = (): Promise<Result<void, StorageError>> => {
       const put = batch;
       [batch, flushAt] = [[], bytes + BYTES_PER_TRANSACTION];

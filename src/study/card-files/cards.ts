@@ -48,7 +48,8 @@ export async function readCards(
   findImage: FindImage,
   pause: Pause,
 ): Promise<FileCards | null> {
-  const [cards, remarks]: [FileCard[], Remark[]] = [[], [...table.remarks]];
+  const cards: FileCard[] = [];
+  const remarks: Remark[] = [...table.remarks];
   const quizRows = quizRowsOf(table, columnsByType);
   const reading = { table, findImage, quizRows, fields: fieldsOf(table), guidColumn: guidColumnOf(table) };
   let count = 0;

@@ -13,7 +13,8 @@ export function withTextEscaped(html: string): string {
   const pieces: string[] = [];
   let done = 0;
   for (let found = opening.exec(html); found; found = opening.exec(html)) {
-    const [{ 1: name, index }, from] = [found, opening.lastIndex];
+    const { 1: name, index } = found;
+    const from = opening.lastIndex;
     if (name === undefined) continue;
     const end = /[\s/>]/.test(html.charAt(from)) ? endOfTag(html, from) : from;
     const isClosed = closed.has(name.toLowerCase());

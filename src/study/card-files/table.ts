@@ -164,7 +164,8 @@ async function filledRows(
   headers: Headers,
   pause: Pause,
 ): Promise<{ readonly all: readonly Row[]; readonly remarks: Remark[] } | null> {
-  const [all, remarks]: [Row[], Remark[]] = [[], []];
+  const all: Row[] = [];
+  const remarks: Remark[] = [];
   const rows = isMarkdownTable(lines, separator, headers)
     ? markdownRowsIn(lines, headers.lines)
     : rowsIn(lines, separator, headers.lines, headers.isAnki);

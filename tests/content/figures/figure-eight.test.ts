@@ -15,7 +15,11 @@ const path = 'content/distributed-systems/modules/5.2/sections/what-counts-as-co
 const section = JSON.parse(readFileSync(path, 'utf8')) as Section;
 const askOf = (id: string) => stepNamed(section.steps, id)?.ask;
 
-const [s1, s2, s3, s4, s5] = [0, 1, 2, 3, 4] as const;
+const s1 = 0;
+const s2 = 1;
+const s3 = 2;
+const s4 = 3;
+const s5 = 4;
 const system = raftSteps({ servers: 5, terms: 5, entries: 3, start: figure8 });
 
 /** The five logs that a step's picture shows, such as `124`. */

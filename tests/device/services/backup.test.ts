@@ -265,7 +265,8 @@ function damaged(
   const lines = bytes.toString('latin1').split('\n');
   const one = Math.floor(at * lines.length);
   const two = Math.floor(other * lines.length);
-  const [first = '', second = ''] = [lines[one], lines[two]];
+  const first = lines[one] ?? '';
+  const second = lines[two] ?? '';
   if (kind === 'double a line') lines.splice(two, 0, first);
   else if (kind === 'drop a line') lines.splice(one, 1);
   else [lines[one], lines[two]] = [second, first];

@@ -78,7 +78,8 @@ test('the files are found on the default branch if HEAD is not accepted as a tre
 });
 
 test('writes are a second apart, bypass the cache, and send only headers that CORS allows', async () => {
-  const [waits, sent]: [number[], RequestInit[]] = [[], []];
+  const waits: number[] = [];
+  const sent: RequestInit[] = [];
   const remote = await remoteWith(() => undefined, {
     wait: async (ms) => void waits.push(ms),
     fetch: (url, init) => {

@@ -427,7 +427,8 @@ const damages = fc.tuple(fc.constantFrom('flip', 'cut', 'swap'), fc.nat(), fc.na
 function damaged(bytes: Uint8Array, [kind, one, other]: readonly [string, number, number]) {
   const copy = Uint8Array.from(bytes);
   const filled = [...bytes.keys()].filter((at) => bytes[at] !== 0);
-  const [here = 0, there = 0] = [filled[one % filled.length], filled[other % filled.length]];
+  const here = filled[one % filled.length] ?? 0;
+  const there = filled[other % filled.length] ?? 0;
   if (kind === 'cut') return copy.subarray(0, here);
   if (kind === 'flip') return copy.fill((bytes[here] ?? 0) ^ (1 << (other % 8)), here, here + 1);
   const length = Math.min(8, bytes.length - Math.max(here, there));

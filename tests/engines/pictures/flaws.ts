@@ -51,7 +51,8 @@ export function misplacedClaims(): readonly string[] {
     const cells = target.closest('th')?.parentElement?.children;
     const holder = target.closest('td') ?? target.parentElement!;
     const [first, last] = cells ? [cells[0]!, cells[cells.length - 1]!] : [holder, holder];
-    const [{ left, top }, { right, bottom }] = [first.getBoundingClientRect(), last.getBoundingClientRect()];
+    const { left, top } = first.getBoundingClientRect();
+    const { right, bottom } = last.getBoundingClientRect();
     const box = target.getBoundingClientRect();
     const margins = [box.left - left, box.top - top, right - box.right, bottom - box.bottom];
     if (Math.min(...margins) < -SLACK_PX) return `“${name}” leaves its part`;

@@ -325,7 +325,8 @@ test.each([
 });
 
 test('too many cards are refused before any is made, and before the whole file is read', async () => {
-  const [fractions, pictures]: [number[], string[]] = [[], []];
+  const fractions: number[] = [];
+  const pictures: string[] = [];
   const found = await readMarkdown([{ name: 'a.md', text: '## Why?\n![](a.png)\n'.repeat(200_000) }], {
     findImage: async (name) => void pictures.push(name),
     pause: async (fraction) => void fractions.push(fraction),

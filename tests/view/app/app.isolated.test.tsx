@@ -95,7 +95,8 @@ test('the old page keeps its scroll position and its focus until the new one is 
 
 /** Returns a function that goes back to the entry that is open now. */
 function entryNow() {
-  const [{ state }, { href }] = [history, location];
+  const { state } = history;
+  const { href } = location;
   return () => {
     history.replaceState(state, '', href);
     fireEvent(window, new PopStateEvent('popstate'));

@@ -89,7 +89,8 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
     const result = await runGivingWay({ pairing, task }, stopped);
     reread();
     if (stopped.aborted) return;
-    const [{ at }, isCodeKept] = [clock.now(), state.value.isCodeKept === true];
+    const { at } = clock.now();
+    const isCodeKept = state.value.isCodeKept === true;
     if (!result.ok) {
       const since = last?.since ?? (result.error.kind === 'offline' ? undefined : at);
       const failure = { problem: result.error, at, since, isRepeated: repeats(last, result.error, at, isAsked) };

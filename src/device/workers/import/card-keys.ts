@@ -34,7 +34,9 @@ export interface FileRows {
 type Stored = ReadonlyMap<string, WritingRow>;
 
 export function rowsOfFile(incoming: readonly IncomingCard[], stored: Stored): FileRows {
-  const [rows, repeated, known]: [FileRow[], number[], number[]] = [[], [], []];
+  const rows: FileRow[] = [];
+  const repeated: number[] = [];
+  const known: number[] = [];
   const seen = new Set<string>();
   const inParts = new Set<string>();
   for (const [index, part] of incoming.entries()) {
@@ -125,7 +127,8 @@ export function withKnownBacks<Card extends KeyedCard>(
   keyed: readonly Card[],
   stored: Stored,
 ): { readonly cards: readonly Card[]; readonly backs: readonly number[] } {
-  const [cards, backs]: [Card[], number[]] = [[], []];
+  const cards: Card[] = [];
+  const backs: number[] = [];
   for (const [at, given] of keyed.entries()) {
     if (given.index === backs.at(-1)) continue;
     const next = keyed[at + 1];

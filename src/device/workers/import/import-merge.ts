@@ -66,7 +66,8 @@ function mergeFields({ last, typed, ...stored }: Versions, file: Texts, mine: Te
   const texts: Record<string, string> = { ...mine, tags: mergedTags(last.tags, file['tags'], mine['tags']) };
   const conflicts: Record<string, string> = {};
   for (const field of mergedFields) {
-    const [theirs = '', ours = ''] = [file[field], mine[field]];
+    const theirs = file[field] ?? '';
+    const ours = mine[field] ?? '';
     // Most files know nothing of concepts, so they leave alone what the learner has set.
     if (theirs === ours || (field === 'concept' && theirs === '')) continue;
     if (checksumOf(stored.file[field] ?? '') === last.checksums[field]) continue;

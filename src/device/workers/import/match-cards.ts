@@ -80,7 +80,8 @@ export async function matchCards(
   const needsKey = (row: FileRow): boolean => isStranger.has(row) || !search.found.has(row.index);
   const newKeys = await newKeysOf(byIdentity, groups, needsKey, search);
   const cards = file.rows.map((row): MatchedCard => {
-    const [match, key = ''] = [search.found.get(row.index), newKeys.get(row.index)];
+    const match = search.found.get(row.index);
+    const key = newKeys.get(row.index) ?? '';
     return { ...row, key, ...match, ...(match && isStranger.has(row) && { ownKey: key }) };
   });
   return { cards, groups: [...groups, ...formerGroups], inFile: search.inFile };
@@ -132,7 +133,8 @@ function groupsWithOwnIds(groups: readonly Group[], known: Known): readonly Grou
 async function findByIdentity(groups: readonly Group[], withIds: readonly Group[], search: Search): Promise<void> {
   // An id that only one row and one text have comes first, so that no other row takes its text.
   for (const { rows, own, paired } of withIds) {
-    const [[row], [key]] = [rows, own];
+    const [row] = rows;
+    const [key] = own;
     if (row && key && rows.length === 1 && own.length + paired.length === 1) take(search, row, key, 'id');
   }
   for (const group of groups) await findSame(group, withOneIdentity, search);
@@ -261,7 +263,8 @@ function changedIn(
   const duplicates = preferred.length < 2 ? [preferred] : groupedBy(preferred, (key) => wholeOf(lastOf(key))).values();
   const texts = [...duplicates].flatMap((same) => same.find((key) => inFile.has(key)) ?? same.slice(0, 1));
   const free = texts.filter((key) => !inFile.has(key));
-  const [[firstRow], [firstKey]] = [open, free];
+  const [firstRow] = open;
+  const [firstKey] = free;
   if (!firstRow || !firstKey) return [];
   if (rows.length === 1 && texts.length === 1 && !isNumbered()) return [[firstRow, firstKey]];
 

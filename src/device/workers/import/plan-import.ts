@@ -212,7 +212,8 @@ async function planTexts(
   pause: Pause,
 ): Promise<Pick<ImportPlan, 'texts' | 'tooLong'>> {
   const pairAt = new Map(pairs.map((pair) => [pair.index, pair]));
-  const [texts, tooLong]: [PlannedText[], number[]] = [[], []];
+  const texts: PlannedText[] = [];
+  const tooLong: number[] = [];
   for (const [at, matched] of cards.entries()) {
     if (at % 100 === 0) await pause(at / cards.length);
     const pair = pairAt.get(matched.index);

@@ -17,7 +17,8 @@ function shownOf(key: string, { stored }: Known): CardText {
 
 /** The text as its file had it last time. If two files have brought rival texts, only the one that is shown counts. */
 export function lastTextOf(key: string, known: Known): Written {
-  const [{ markup, prompt, answer }, history] = [shownOf(key, known), known.histories.get(key)];
+  const { markup, prompt, answer } = shownOf(key, known);
+  const history = known.histories.get(key);
   return { markup, ...(history?.hasRivalRows ? { prompt, answer } : lastSidesOf(history, key)) };
 }
 

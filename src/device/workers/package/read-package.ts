@@ -49,7 +49,8 @@ export async function readPackage(
     const isTooMany = total > MOST_CARDS;
     const { find, found, tooLarge } = imageFinder(archive.medium, knownImages);
     const reading = { collection, now, findImage: find, decks: new Set(isTooMany ? [] : chosen.map(({ id }) => id)) };
-    const [cards, remarks]: [FileCard[], Remark[]] = [[], []];
+    const cards: FileCard[] = [];
+    const remarks: Remark[] = [];
     let notes = 0;
     let done = 0;
     for (const note of collection.notesIn(reading.decks)) {

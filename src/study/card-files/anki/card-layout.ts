@@ -139,7 +139,8 @@ function withoutFront(back: readonly Leaf[], question: readonly Leaf[]): Readonl
 /** The words after the last field repeat too, as the question mark does in "What is {{Term}}?". */
 function dropRepeatedWords(rest: Map<Leaf, readonly Piece[]>, ending: readonly Leaf[]): void {
   for (const [at, leaf] of [...rest.keys()].entries()) {
-    const [[text], repeated] = [leaf.pieces, ending[at]?.pieces[0]];
+    const [text] = leaf.pieces;
+    const repeated = ending[at]?.pieces[0];
     if (
       leaf.field ||
       typeof text !== 'string' ||

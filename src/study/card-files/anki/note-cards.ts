@@ -43,7 +43,8 @@ export async function cardsOfNote(note: Note, number: number, reading: NoteReadi
   const texts: ReadText[] = [];
   for (const text of textsOfNote(note, type, reading.collection)) texts.push(await readText(text, note, type, reading));
   const split = await splitOf(texts, note, type, firstField, reading);
-  const [cards, remarks]: [FileCard[], Remark[]] = [[], []];
+  const cards: FileCard[] = [];
+  const remarks: Remark[] = [];
   for (const text of withMirrorsJoined(texts)) {
     if (![...text.cards.values()].some(({ deck }) => reading.decks.has(deck))) continue;
     const own = { ...row };

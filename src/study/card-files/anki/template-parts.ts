@@ -37,7 +37,8 @@ export function templateParts(pieces: readonly Piece[], outer: Styling): Templat
   const html = pieces.map((piece, at) => (typeof piece === 'string' ? piece.replaceAll(SIGN, '') : SIGN + at + SIGN));
   const nodes = parseHtml(html.join(''));
   const styling = withOwnSheet(nodes, outer);
-  const [path, leaves]: [ReadonlySet<string>[], Leaf[]] = [[...styling.outer], []];
+  const path: ReadonlySet<string>[] = [...styling.outer];
+  const leaves: Leaf[] = [];
   const piecesIn = (text: string): readonly Piece[] =>
     text.split(SIGN).map((part, at) => (at % 2 === 0 ? part : (pieces[Number(part)] ?? '')));
   const leafOf = (own: readonly Piece[], cover?: Cover, isAnswerLine = false): Leaf => {

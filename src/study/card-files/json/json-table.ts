@@ -30,7 +30,8 @@ export async function readJsonTable(
   const hasKeys = items.some(({ item }) => isContainer(item) && item.keys);
   const hasDecks = hasKeys && cards.length > 1;
   const names: string[] = [];
-  const [all, remarks]: [Row[], Remark[]] = [[], others.map(otherListRemark)];
+  const all: Row[] = [];
+  const remarks: Remark[] = others.map(otherListRemark);
   for (const [at, { item, list }] of items.entries()) {
     if (at % 100 === 0) await pause(at / items.length);
     const fields = isContainer(item) ? fieldsIn(item) : [['1', item] as const];

@@ -32,7 +32,8 @@ export interface DraftCard {
 export async function cardOfDraft(given: Draft, row: Row, reading: DraftReading): Promise<DraftCard> {
   const { findImage, isVault, items } = reading;
   const draft = withClosingTags(given, isVault);
-  const [lost, undrawn]: [string[], string[]] = [[], []];
+  const lost: string[] = [];
+  const undrawn: string[] = [];
   const sideOf = (side: string, below = ''): Promise<string> => {
     const typed = beginsWithinLine(side, draft) ? withFirstMarkEscaped(side) : side;
     return sideMarkdown(withReferredItems(typed, items), { findImage, isVault, lost, undrawn }, below);

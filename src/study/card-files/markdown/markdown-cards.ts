@@ -96,7 +96,7 @@ async function readsWithin(
   { style, pause }: MarkdownReading,
 ): Promise<boolean> {
   let likely = style;
-  for (let [done, next] = [file.readOn(), FIRST_COUNT_BLOCKS]; done < 1; done = file.readOn()) {
+  for (let done = file.readOn(), next = FIRST_COUNT_BLOCKS; done < 1; done = file.readOn()) {
     await pause(done);
     if (file.blocks.length < next) continue;
     next = 2 * file.blocks.length;
@@ -116,7 +116,8 @@ async function draftsByStyle(name: string, { blocks }: OpenFile, pause: () => Pr
 }
 
 async function cardsOf(files: readonly ScannedFile[], { findImage, now, pause }: MarkdownReading): Promise<FileCards> {
-  const [cards, remarks]: [FileCard[], Remark[]] = [[], []];
+  const cards: FileCard[] = [];
+  const remarks: Remark[] = [];
   const pictures: (readonly [Row, string])[] = [];
   const items = new Map(files.flatMap(({ file }) => referredItems(file.blocks)));
   for (const [index, { name, file, drafts, isVault }] of files.entries()) {

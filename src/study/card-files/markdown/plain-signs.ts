@@ -26,7 +26,8 @@ const FIRST_SIGNS = new RegExp([SETTLED, FORMULA, OTHERS].map(({ source }) => so
 
 /** If one dollar sign would begin a formula by mistake, `dollars` has the places of all that are text, or others would pair up. */
 function withoutCodeAndFormulas(text: string): { readonly bare: string; readonly dollars: readonly number[] } {
-  const [pieces, dollars]: [string[], number[]] = [[], []];
+  const pieces: string[] = [];
+  const dollars: number[] = [];
   const signs = new RegExp(FIRST_SIGNS);
   let done = 0;
   let hasMistake = false;
@@ -91,7 +92,8 @@ function emphasisIn(bare: string): readonly number[] {
   for (const { 0: signs, index } of bare.matchAll(/\*+|_+|~~|\n[ \t]*(?=\n|[-*+] )/g)) {
     const run = { signs, index };
     const opener = open.get(signs.charAt(0));
-    const [before = ' ', after = ' '] = [bare[index - 1], bare[index + signs.length]];
+    const before = bare[index - 1] ?? ' ';
+    const after = bare[index + signs.length] ?? ' ';
     if (signs.startsWith('\n')) open = new Map();
     else if (opener && isFlanking(signs, before, after)) {
       const isText = !isEmphasis(bare, opener, run);

@@ -41,7 +41,8 @@ const WRAPPED_CHARACTERS = 60;
 
 /** A cell of a table in Markdown. Like a field of Anki, it stays plain unless it has formatting. */
 export async function markdownSide(cell: string, findImage: FindImage): Promise<Side> {
-  const [lost, undrawn]: [string[], string[]] = [[], []];
+  const lost: string[] = [];
+  const undrawn: string[] = [];
   const rewritten = await sideMarkdown(cell, { findImage, isVault: false, lost, undrawn });
   const isPlain = markdownOfPlain(rewritten) === rewritten || !/[*_$<[\\~&]/.test(rewritten);
   const text = isPlain ? rewritten : withFirstMarkEscaped(rewritten);
@@ -81,7 +82,8 @@ export async function sideMarkdown(typedSide: string, reading: SideReading, belo
   const closings = closingsIn(side + below);
   const special = new RegExp(SPECIAL);
   /** The second list has blanks for what was rewritten, whose signs are meant as Markdown. */
-  const [pieces, typedPieces]: [string[], string[]] = [[], []];
+  const pieces: string[] = [];
+  const typedPieces: string[] = [];
   let done = 0;
   for (let found = special.exec(side); found; found = special.exec(side)) {
     const { 0: whole, groups = {}, index } = found;

@@ -63,7 +63,8 @@ function areCards(passages: readonly Passage[], marked: Marked): boolean {
 function amongGroups(groups: readonly Passage[], marked: Marked): readonly UnmarkedQuestion[] {
   const isAnswerApart = fractionWhere(groups.filter(isText), ([, next]) => next !== undefined && isApart(next)) > 0.5;
   return groups.flatMap((group, at): UnmarkedQuestion | [] => {
-    const [[first, ...below], above] = [group, groups[at - 1]];
+    const [first, ...below] = group;
+    const above = groups[at - 1];
     if (!isPlainLine(first) || marked.has(first) || isUnanswered(above, marked)) return [];
     const more = isAnswerApart ? upTo(below, (block) => isApart(block) || block.kind !== 'text') : [];
     const next = below[more.length];
@@ -106,7 +107,8 @@ function amongTurns(turns: readonly Passage[], marked: Marked): readonly Unmarke
     }
   };
   for (const [at, turn] of turns.entries()) {
-    const [[first], next] = [turn, turns[at + 1]];
+    const [first] = turn;
+    const next = turns[at + 1];
     const isAnswered = turn.length > 1 || (next !== undefined && isText(next) && !marked.has(next[0]));
     const isFirstAnswer = sinceQuestion.length === 1 && sinceQuestion[0]?.length === 1;
     const asks = !marked.has(first) && isAnswered && !isFirstAnswer && isPlainLine(first) && isPrompt(first);

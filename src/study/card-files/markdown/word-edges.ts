@@ -12,7 +12,8 @@ export const isSyllable = (text: string): boolean => /^[\p{L}\p{M}]+$/u.test(tex
 
 /** Whether the `==` at `index` and the next one enclose `inside`. They may also pick out the start or the end of a word. */
 export function isHighlight(text: string, index: number, inside: string): boolean {
-  const [before = '', after = ''] = [text[index - 1], text[index + inside.length + '===='.length]];
+  const before = text[index - 1] ?? '';
+  const after = text[index + inside.length + '===='.length] ?? '';
   if (before === '=' || /^(?:[)\]]|["']\s)/.test(inside)) return false;
   if (endsTerm(before)) return isSyllable(inside) && !isOfWord(after);
   return !isOfWord(after) || !/\s/.test(inside);

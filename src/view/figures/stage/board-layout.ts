@@ -90,6 +90,7 @@ export function isClear([one, other]: Link, seats: readonly Seat[]): boolean {
 export function bendOf(link: Link, seats: readonly Seat[]): Point | undefined {
   const [one, other] = link.map((node) => seats[node]) as [Seat, Seat];
   if (one.isAbove !== other.isAbove || isClear(link, seats)) return undefined;
-  const [[x1, y], [x2]] = [one.place.at, other.place.at];
+  const [x1, y] = one.place.at;
+  const [x2] = other.place.at;
   return [(x1 + x2) / 2, y + (one.isAbove ? 1 : -1) * Math.max(TARGET, Math.abs(x2 - x1) / 3.5)];
 }

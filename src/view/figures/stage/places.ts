@@ -32,7 +32,8 @@ export const halfOf = (label: string): number => nodeBox({ label, size: 'large' 
  * `size`, and keeps a little to its right, so that a request and its answer pass each other.
  */
 export function along(from: Place, to: Place, way: number, size: Point = [0, 0], aside = 0): Point {
-  const [[x1, y1], [x2, y2]] = [from.at, to.at];
+  const [x1, y1] = from.at;
+  const [x2, y2] = to.at;
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
   const dx = (x2 - x1) / length;
   const dy = (y2 - y1) / length;

@@ -77,7 +77,8 @@ function Wires({ rows, leader }: Pick<Distances, 'rows'> & { readonly leader: nu
     <svg aria-hidden="true">
       {rows.flatMap((row, from) =>
         row.slice(0, from).map((distance, to) => {
-          const [[x1, y1], [x2, y2]] = [placeOf(from, rows.length), placeOf(to, rows.length)];
+          const [x1, y1] = placeOf(from, rows.length);
+          const [x2, y2] = placeOf(to, rows.length);
           return (
             <g key={`${from} ${to}`} data-leads={leader === from || leader === to}>
               <line x1={`${x1}%`} y1={`${y1}%`} x2={`${x2}%`} y2={`${y2}%`} />

@@ -125,7 +125,8 @@ const PIECES = 8;
 
 const areasAlong = ({ pointAt }: Line): Area[] =>
   Array.from({ length: PIECES }, (_, piece) => {
-    const [[x, top], [nextX, bottom]] = [pointAt(piece / PIECES), pointAt((piece + 1) / PIECES)];
+    const [x, top] = pointAt(piece / PIECES);
+    const [nextX, bottom] = pointAt((piece + 1) / PIECES);
     return { ...boxBetween(x, nextX, (bottom - top) / 2 + 2), y: (top + bottom) / 2 };
   });
 

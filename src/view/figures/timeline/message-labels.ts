@@ -31,7 +31,8 @@ export function labelMessages(state: BoardState, timeline: RunTimeline): readonl
  * has sent the same to several receivers. `alike` has all messages with this label, including this one.
  */
 function describeRoute({ from, to }: BoardMessage, alike: readonly BoardMessage[], { nodes }: BoardState): string {
-  const [sender = '', receiver = ''] = [nodes[from]?.name, nodes[to]?.name];
+  const sender = nodes[from]?.name ?? '';
+  const receiver = nodes[to]?.name ?? '';
   const hasOtherSender = alike.some((other) => other.from !== from);
   const hasOtherReceiver = alike.some((other) => other.from === from && other.to !== to);
   if (nodes.length <= 2 && !hasOtherSender && !hasOtherReceiver) return '';

@@ -85,7 +85,8 @@ function Rectangle({ kind, at: [x, y], size: [width, height], lines, tone }: Sha
 
 /** A story's wires run between points. */
 function lineOf({ from, to, hasArrow }: NonNullable<Scene['wires']>[number]): string {
-  const [[fromX, fromY], [x, y]] = [from, to] as [Point, Point];
+  const [fromX, fromY] = from as Point;
+  const [x, y] = to as Point;
   const angle = Math.atan2(y - fromY, x - fromX);
   const barb = (turn: number): string => rounded(x - 6.4 * Math.cos(angle + turn), y - 6.4 * Math.sin(angle + turn));
   return `M${rounded(fromX, fromY)}L${rounded(x, y)}${hasArrow ? `M${barb(0.67)}L${rounded(x, y)}L${barb(-0.67)}` : ''}`;

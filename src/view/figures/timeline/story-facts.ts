@@ -40,7 +40,8 @@ function drawPart(sheet: Sheet, { facts, label, boxes }: Part, y: number): void 
   label.writeAt(y, facts[0]?.tone);
   for (const fact of facts) {
     claim(sheet, fact, y, boxes);
-    const [x, { hasCrown }] = [sheet.xOf(fact.node), fact];
+    const x = sheet.xOf(fact.node);
+    const { hasCrown } = fact;
     // Only a node wears a crown, so a faint dot stands below it, which the timeline does not paint.
     if (hasCrown) {
       sheet.sketch.nodes.push({

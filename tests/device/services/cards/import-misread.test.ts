@@ -114,7 +114,8 @@ test.each([
     ['Once" means?\tJust "once → kafka', 'Sum? → 1" + "2', 'Sum? → 3" + "4'],
   ],
 ])('rows that 46c97dbb misread keep their cards, and get the same keys on a new device (%#)', async (file, lines) => {
-  const [services, { cards }] = [fakeServices(), await cardsIn(file)];
+  const services = fakeServices();
+  const { cards } = await cardsIn(file);
   const { id, keys } = await take(
     services,
     lines.map((line) => storedAs(line, '')),

@@ -29,7 +29,9 @@ export function looksAt(moment: Moment, room: StageRoom): readonly NodeLook[] {
   const hues = termHuesAt(moment);
   const subject = subjectOf(moment);
   return names.map((name, node) => {
-    const [place, standing, label = null] = [places[node] as Place, standings[node], labels[node]];
+    const place = places[node] as Place;
+    const standing = standings[node];
+    const label = labels[node] ?? null;
     const status = world.nodes[node]?.status ?? 'up';
     const unreachable = order.filter((other) => isCut(world, node, other)).map((other) => names[other]);
     const cut = cutOff.includes(node) ? 'cut off' : unreachable.length > 0 && `cut off from ${unreachable.join(', ')}`;
