@@ -18,6 +18,7 @@ const pure = [`tests/{${pureLayers.join(',')},authoring}/**/*.test.{ts,tsx}`];
 const pureSweeps = [
   'tests/simulation/{lab,protocols}/**/*.test.ts',
   'tests/authoring/queue/*.test.ts',
+  'tests/study/planner/day-properties.test.ts',
   'tests/study/progress/writing/writing-properties.test.ts',
   'tests/simulation/simulator/{laws,search}.test.ts',
 ];
@@ -25,7 +26,6 @@ const sweeps = [
   'tests/view/screens/lab/{lab-model,what-ifs}.test.ts',
   'tests/view/screens/design/filed-findings.test.ts',
   'tests/view/screens/puzzles/last-move-words.test.ts',
-  'tests/device/services/study/laws-of-the-day.test.ts',
   'tests/device/storage/merging.test.ts',
   'tests/device/sync/{github,schedules}.test.ts',
   'tests/device/workers/{protocol-search,read-package}.test.ts',

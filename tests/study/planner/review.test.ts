@@ -55,7 +55,7 @@ test('a learner who has read all sections of a module gets all of its cards but 
 });
 
 test('every card of an extra step is marked as optional, which the queue and the memories rely on', async () => {
-  const { cards } = await contentFromDisk(join(import.meta.dirname, '../../../..'))
+  const { cards } = await contentFromDisk(join(import.meta.dirname, '../../..'))
     .visit()
     .content.deck();
   expect(new Set(cards.filter(({ extraStep }) => extraStep).map(({ isDeeper }) => isDeeper))).toEqual(new Set([true]));

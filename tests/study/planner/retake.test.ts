@@ -1,0 +1,125 @@
+/** The day's plan after a failed check, on the real course. */
+import { beforeEach, describe, expect, test } from 'vitest';
+import { stepWords } from '#view/features/day/step-words.ts';
+import { pathOfStep } from '#study/progress/course/next-step.ts';
+import { findRetakeTime } from '#study/planner/retake-time.ts';
+import {
+  core,
+  learner,
+  modules,
+  next,
+  offers,
+  pathOf,
+  plan,
+  resetLearner,
+  set,
+  studyFor,
+} from '#tests/support/planned-day.ts';
+
+beforeEach(resetLearner);
+
+describe('a failed check', () => {
+  beforeEach(async () => {
+    await learner.skip('5.1');
+    await learner.check('5.1', 6);
+    learner.wait(1);
+  });
+
+  /** Follows Today and fails every check. Returns the paths of the steps, and "review" for each review. */
+  const failDay = async () =>
+    (await learner.finishDay(undefined, 6)).map((task) => (task.kind === 'course' ? pathOfStep(task.step) : 'review'));
+
+  test.each([1, 7])(
+    'comes back once, after the review of the third course day, with visits %d days apart',
+    async (gap) => {
+      const retakes = [];
+      for (let visit = 1; visit <= 9; visit++) {
+        const day = await failDay();
+        if (day.includes('/check/5.1/')) retakes.push([visit, day]);
+        learner.wait(gap);
+      }
+      expect(retakes).toEqual([[3, ['review', '/check/5.1/']]]);
+    },
+  );
+
+  test('waits through days with only a review, and is dismissed by finishing any other step', async () => {
+    await studyFor(2);
+    await learner.review();
+    learner.wait(1);
+    expect(await next()).toBe('/check/5.1/');
+    await learner.read(core[9]!.module, core[9]!.section);
+    learner.wait(1);
+    expect(await next()).toBe(pathOf(core[10]!));
+  });
+
+  test.each([
+    ['another check that is open', () => learner.check('5.2', 3, 3)],
+    ['a deadline’s last day', () => set('readyBy', learner.today())],
+    ['another module’s deadline', () => set('readyByModule', '5.2').then(() => set('readyBy', learner.today() + 30))],
+  ])('gives way to %s', async (_what, prepare) => {
+    await studyFor(2);
+    await prepare();
+    expect((await plan()).step?.module.id).toBe('5.2');
+  });
+
+  test('follows the review on the day of its deadline, which ends even if it’s failed or begun again', async () => {
+    await set('readyByModule', '5.1');
+    await set('readyBy', learner.today());
+    expect(await failDay()).toEqual(['review', '/check/5.1/']);
+    await learner.check('5.1', 3, 3);
+    expect((await learner.day()).isDone).toBe(true);
+  });
+
+  test('is asked for once on the last day of the course’s deadline, like the other checks', async () => {
+    await set('readyBy', learner.today());
+    const checks = (await failDay()).filter((path) => path.startsWith('/check/'));
+    expect(checks.toSorted()).toEqual(modules.map(({ id }) => `/check/${id}/`));
+  });
+});
+
+describe('the day of a failure', () => {
+  const passOthers = async () => {
+    for (const id of ['5.2', '5.3']) await learner.check(id, 10);
+  };
+  const failBefore = async () => {
+    await learner.check('5.1', 6);
+    learner.wait(1);
+  };
+
+  test.each([
+    ['afterTwoDays', 3, async () => {}],
+    ['tomorrow', 1, passOthers],
+    ['tomorrow', 1, () => set('readyByModule', '5.1').then(() => set('readyBy', learner.today() + 9))],
+    ['afterReading', 2, () => learner.log({ kind: 'sectionMarked', ...core[2]!, isKnown: false })],
+    ['afterOtherSteps', core.length - modules[0]!.sections.length + 3, failBefore],
+  ])('says “%s” if Today asks for the check again %d days later', async (time, daysLater, prepare) => {
+    await learner.skip('5.1');
+    await prepare();
+    await learner.check('5.1', 6);
+    expect(findRetakeTime(modules[0]!, await learner.day())).toBe(time);
+    expect(await offers()).not.toContain('/check/5.1/');
+    learner.wait(1);
+    await studyFor(daysLater - 1);
+    expect([await next(), (await learner.day()).rows.passed.has('5.1')]).toEqual(['/check/5.1/', false]);
+  });
+});
+
+describe('an attempt that can no longer be passed', () => {
+  const lostAttempt = { title: 'Restart check 5.1', label: 'New attempt', path: '/check/5.1/' };
+
+  test('is replaced by a new one if the check is the next step', async () => {
+    await learner.skip('5.1');
+    await learner.check('5.1', 0, 3);
+    expect(stepWords((await plan()).step!, (await learner.day()).rows)).toMatchObject(lostAttempt);
+  });
+
+  test('doesn’t hold up the course if it’s a retake, and a new one is offered', async () => {
+    await learner.skip('5.1');
+    await learner.check('5.1', 6);
+    learner.wait(1);
+    await learner.check('5.1', 0, 3);
+    const day = await learner.day();
+    const offered = day.offers.flatMap((offer) => (offer.kind === 'step' ? stepWords(offer.step, day.rows) : []));
+    expect([day.plan.step?.module.id, offered]).toMatchObject(['5.2', [lostAttempt]]);
+  });
+});
