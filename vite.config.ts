@@ -9,7 +9,7 @@ import { cssNames } from './build/css-names.ts';
 import { chunkGroups, chunks, compileHint } from './build/chunk-groups.ts';
 import { rendererStyles } from './build/renderer-styles.ts';
 import { sharedWorkers } from './build/shared-workers.ts';
-import { sqliteAlone } from './build/sqlite-alone.ts';
+import { sqliteAlone } from './build/strip-sqlite-workers.ts';
 import { site } from './build/site-plugin.ts';
 import manifest from './package.json' with { type: 'json' };
 

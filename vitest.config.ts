@@ -24,9 +24,9 @@ const pureSweeps = [
 ];
 const sweeps = [
   'tests/view/screens/lab/{lab-model,what-ifs}.test.ts',
-  'tests/view/screens/design/filed-findings.test.ts',
-  'tests/view/screens/puzzles/last-move-words.test.ts',
-  'tests/device/storage/merging.test.ts',
+  'tests/view/screens/design/build-saved-config.test.ts',
+  'tests/view/screens/puzzles/describe-last-move.test.ts',
+  'tests/device/storage/merge-events.test.ts',
   'tests/device/sync/{github,schedules}.test.ts',
   'tests/device/workers/{protocol-search,read-package}.test.ts',
 ];

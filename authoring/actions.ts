@@ -1,7 +1,7 @@
 /** The checks, times and samples of each action. docs/how-to/add-a-step-action.md says how to add one. */
 import type { AnswerTo } from '#content/actions/actions.ts';
 import type { ActionKind, Ask, AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from './action-for-authors.ts';
+import type { ActionForAuthors } from './action-authoring.ts';
 import { chooseForAuthors } from './actions/choose.ts';
 import { dialForAuthors } from './actions/dial.ts';
 import { moveForAuthors } from './actions/move.ts';

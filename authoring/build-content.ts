@@ -4,13 +4,13 @@
  * course is ready to publish.
  */
 import { createHash } from 'node:crypto';
-import { blocksOf } from '#content/lessons/minutes.ts';
+import { blocksOf } from '#content/lessons/blocks.ts';
 import { actionOf } from './actions.ts';
 import { families } from '#study/drills/catalog.ts';
-import { contentPath } from '#device/services/content/fetched-content.ts';
+import { contentPath } from '#device/services/content/http-content.ts';
 import { compile } from './compile/compile.ts';
 import { allSections, issuesThatApply, type Course } from './course.ts';
-import { certainIssues, despiteGaps } from './gaps.ts';
+import { certainIssues, despiteGaps } from './parse-gaps.ts';
 import { hueRules } from './hues.ts';
 import { withSeverity, type ContentIssue } from './issue.ts';
 import { lintCourse } from './lint/lint-course.ts';

@@ -1,8 +1,8 @@
-import { blocksOf } from '#content/lessons/minutes.ts';
+import { blocksOf } from '#content/lessons/blocks.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Module } from '#content/track.ts';
 import { sectionsOf, type CourseModule } from './course.ts';
-import { keyCountsOf, keyCountWords } from './lint/key-counts.ts';
+import { keyCountsOf, keyCountWords } from './lint/answer-key-counts.ts';
 import { minutesOfReading, minutesWithExercises, workloadOf } from './reading-time.ts';
 
 /** A table of the words and the two times of a module's core, how often “Both” is the key, and how its code was checked. */

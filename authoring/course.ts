@@ -12,7 +12,7 @@ import type { Source } from '#content/reference/source.ts';
 import type { Module, WrittenQuestion, Track } from '#content/track.ts';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { WorkedExample } from '#content/reference/worked-example.ts';
-import type { OutageFile } from './earlier-formats/outage-file.ts';
+import type { OutageFile } from './legacy-formats/outage-file.ts';
 import type { ContentIssue, Located } from './issue.ts';
 
 export interface CourseModule {

@@ -1,6 +1,6 @@
 import { failed } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { games } from '#simulation/puzzles/games/games.ts';
+import { games } from '#simulation/puzzles/games/game-catalog.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import type { GameResult } from '#simulation/puzzles/game.ts';
 import { gameOf } from '#simulation/puzzles/load-game.ts';

@@ -1,6 +1,6 @@
-import { commonWords } from '#content/text/common-words.ts';
+import { commonWords } from '#content/text/stop-words.ts';
 import { plainText } from '#content/text/markup.ts';
-import { rememberedByText } from './remembered.ts';
+import { rememberedByText } from './memoise.ts';
 
 /**
  * The meaningful words of some texts, in lower case, without duplicates, and in order. Very common words are left out.

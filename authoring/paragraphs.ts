@@ -1,13 +1,13 @@
 import { allSections, sectionsOf, type Course } from './course.ts';
-import type { OutageFile } from './earlier-formats/outage-file.ts';
+import type { OutageFile } from './legacy-formats/outage-file.ts';
 import { partAt, type Located } from './issue.ts';
 import { isExtraIn } from './main-steps.ts';
-import { remembered } from './remembered.ts';
+import { remembered } from './memoise.ts';
 import { runsOf } from '#content/figures/figure.ts';
 import { citationsIn } from '#content/text/markup.ts';
-import { blockOfStep, blocksOf, proseOf } from '#content/lessons/minutes.ts';
+import { blockOfStep, blocksOf, proseOf } from '#content/lessons/blocks.ts';
 import type { Block, Section } from '#content/lessons/section.ts';
-import { storedName } from '#content/lessons/stored-name.ts';
+import { storedName } from '#content/lessons/section-log-key.ts';
 import type { Concept } from '#content/reference/concept.ts';
 
 /** Text that teaches something: a block of the reading, a paragraph on a concept's page, or the lesson of an outage. */

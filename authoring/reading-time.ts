@@ -3,7 +3,7 @@
  * "At work" is optional, so it counts nowhere, and neither do extra steps or second tries.
  */
 import { countWords } from '#content/text/markup.ts';
-import { isExperiment, predictionOf, proseWords, type Experiment } from '#content/lessons/minutes.ts';
+import { isExperiment, predictionOf, proseWords, type Experiment } from '#content/lessons/blocks.ts';
 import { blocksOfCase } from '#content/lessons/opening-case.ts';
 import { repeatedSteps } from '#content/figures/second-run.ts';
 import type { Block, Guess, Section } from '#content/lessons/section.ts';
@@ -12,7 +12,7 @@ import type { Module } from '#content/track.ts';
 import { actionOf } from './actions.ts';
 import { mainStepsOf } from './main-steps.ts';
 import { textsOfBlock } from './paragraphs.ts';
-import { rememberedByText } from './remembered.ts';
+import { rememberedByText } from './memoise.ts';
 
 /** Brysbaert (2019) measured 238 for silent reading of non-fiction, and technical text is slower. */
 const WORDS_PER_MINUTE = 200;

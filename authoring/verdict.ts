@@ -1,5 +1,5 @@
 /** Decides which issues stop a build, and formats what the build prints about them. */
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { issueLine, type ContentIssue, type Severity } from './issue.ts';
 
 /** `draft` is `vite build --mode draft`, `serve` is `npm start` or `npm run dev`, and `publish` is a build or an export. */

@@ -39,12 +39,12 @@ export const chunks: Readonly<Record<string, Chunk>> = {
     files: [
       'src/view/screens/review/review-screen.tsx',
       'src/view/app/open-progress.ts',
-      'src/device/services/backup/known-log.ts',
+      'src/device/services/backup/log-loss-detector.ts',
     ],
   },
   today: { files: ['src/view/screens/today/returning.tsx'] },
 
-  rules: { folders: ['src/study/scheduling', 'src/view/features/words'] },
+  rules: { folders: ['src/study/scheduling', 'src/view/features/formatting'] },
   progress: { folders: ['src/study/progress', 'src/study/planner'] },
   widgets: {
     folders: [
@@ -67,7 +67,7 @@ export const chunks: Readonly<Record<string, Chunk>> = {
 
   // The timeline and the boards are made of the same parts, and must not load the layouts of all pictures for them.
   'scene-parts': {
-    files: ['scene-parts.tsx', 'use-room.ts', 'server-badge.tsx', 'table.module.css'].map(
+    files: ['scene-shapes.tsx', 'use-picture-space.ts', 'server-badge.tsx', 'table.module.css'].map(
       (file) => `src/view/figures/pictures/${file}`,
     ),
   },

@@ -1,8 +1,8 @@
 import { ok } from '#base/result.ts';
 import type { Picked } from '#content/actions/options.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-for-authors.ts';
-import { decidedOptions } from '../parse/decided-answers.ts';
+import type { ActionForAuthors } from '../action-authoring.ts';
+import { decidedOptions } from '#authoring/parse/resolve-options.ts';
 import { listOfOptions } from './options.ts';
 
 export const chooseForAuthors: ActionForAuthors<AskOf<'choose'>, Picked> = {

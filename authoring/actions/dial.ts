@@ -1,7 +1,7 @@
 import { positionsAsOptions } from '#content/actions/dial.ts';
 import type { Picked } from '#content/actions/options.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-for-authors.ts';
+import type { ActionForAuthors } from '../action-authoring.ts';
 import { asFlaw, issueAt, issueIf } from '../issue.ts';
 import { optionIssues, wrongPicks } from './options.ts';
 

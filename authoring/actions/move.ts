@@ -1,7 +1,7 @@
 import type { MadeMoves } from '#content/actions/move.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-for-authors.ts';
-import { presentMoveAsk } from '../former-wordings/games.ts';
+import type { ActionForAuthors } from '../action-authoring.ts';
+import { presentMoveAsk } from '#authoring/legacy-wordings/games.ts';
 import { issueAt } from '../issue.ts';
 import { missOf, solutionOf } from '../prove/step-moves.ts';
 

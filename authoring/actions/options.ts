@@ -2,10 +2,10 @@
 import type { StepOption } from '#content/actions/action-rules.ts';
 import { blamedOption, type Picked } from '#content/actions/options.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import type { Reader } from '../action-for-authors.ts';
-import { withShuffledOptions } from '../compile/shuffled-options.ts';
+import type { Reader } from '../action-authoring.ts';
+import { withShuffledOptions } from '#authoring/compile/shuffle-options.ts';
 import { type ContentIssue, issueIf, type Located, partAt, asStyle } from '../issue.ts';
-import { repeatedIds } from '../lint/names.ts';
+import { repeatedIds } from '#authoring/lint/id-rules.ts';
 import { placeIssues } from '../lint/options.ts';
 
 type Listed = AskOf<'choose' | 'predict'>;

@@ -1,5 +1,5 @@
 import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-for-authors.ts';
+import type { ActionForAuthors } from '../action-authoring.ts';
 
 export const ownWordsForAuthors: ActionForAuthors<AskOf<'own-words'>, never> = {
   picture: 'optional',

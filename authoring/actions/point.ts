@@ -2,8 +2,8 @@ import { ok } from '#base/result.ts';
 import type { Picked } from '#content/actions/options.ts';
 import { targetsAsOptions } from '#content/actions/point.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-for-authors.ts';
-import { decidedOptions } from '../parse/decided-answers.ts';
+import type { ActionForAuthors } from '../action-authoring.ts';
+import { decidedOptions } from '#authoring/parse/resolve-options.ts';
 import { optionIssues, reasonWanted, unseenPictures, wrongPicks } from './options.ts';
 
 export const pointForAuthors: ActionForAuthors<AskOf<'point'>, Picked> = {

@@ -2,10 +2,10 @@ import { sampleRun } from '#study/assessment/kinds/samples.ts';
 import { ok } from '#base/result.ts';
 import type { Picked } from '#content/actions/options.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import type { ActionForAuthors } from '../action-for-authors.ts';
+import type { ActionForAuthors } from '../action-authoring.ts';
 import { asFlaw, issueAt, issueIf, partAt } from '../issue.ts';
 import { runErrors } from '../lint/runs.ts';
-import { decidedOptions } from '../parse/decided-answers.ts';
+import { decidedOptions } from '#authoring/parse/resolve-options.ts';
 import { listOfOptions } from './options.ts';
 
 export const predictForAuthors: ActionForAuthors<AskOf<'predict'>, Picked> = {

@@ -4,7 +4,7 @@ import { countsOf } from '../course-counts.ts';
 import { issuesThatApply } from '../course.ts';
 import { issueLine } from '../issue.ts';
 import { amountIssues } from '../lint/amount-rules.ts';
-import { completeModules } from '../lint/known.ts';
+import { completeModules } from '#authoring/lint/lint-index.ts';
 import { warningsOf } from '../lint/warnings.ts';
 import { readContent } from '../parse/read-content.ts';
 import { printCheck } from './print-check.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { Simulation } from '#content/simulations/simulation.ts';
 import { issueLine } from '../issue.ts';
-import { decodedFile } from '../parse/decoded-file.ts';
+import { decodedFile } from '#authoring/parse/decode-file.ts';
 import { parseJson } from '../parse/parse-json.ts';
-import { withSimulatedRuns, type RunSimulation } from '../parse/simulated-runs.ts';
+import { withSimulatedRuns, type RunSimulation } from '#authoring/parse/expand-runs.ts';
 import { runSimulation } from '../parse/run-simulation.ts';
 
 /** Prints the simulations of a content file step by step, or says why they cannot be run. */

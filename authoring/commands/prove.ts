@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '../earlier-formats/first-puzzles.ts';
-import { presentPuzzle, presentRound } from '../former-wordings/games.ts';
+import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '#authoring/legacy-formats/legacy-puzzles.ts';
+import { presentPuzzle, presentRound } from '#authoring/legacy-wordings/games.ts';
 import { issueLine } from '../issue.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { parseJson, type ContentFile } from '../parse/parse-json.ts';
@@ -15,13 +15,13 @@ import { readContent } from '../parse/read-content.ts';
 import { writeContent } from '../write-content.ts';
 import { gameFor } from '../loaded-protocols.ts';
 import { moveNameIssues } from '../prove/move-names.ts';
-import { tryLines } from '../prove/print-try.ts';
+import { tryLines } from '#authoring/prove/print-near-miss.ts';
 import { proveChoice, repairIssues, type RepairTruths } from '../prove/prove-repair.ts';
 import { proveRound } from '../prove/prove-round.ts';
 import { issuesOfPuzzle, roundIssues } from '../prove/puzzle-issues.ts';
-import { settleFigures } from '../prove/settle-figures.ts';
-import { settleGuides } from '../prove/settle-guides.ts';
-import { settleQueues } from '../prove/settle-queues.ts';
+import { settleFigures } from '#authoring/prove/prove-figures.ts';
+import { settleGuides } from '#authoring/prove/prove-puzzle-guides.ts';
+import { settleQueues } from '#authoring/prove/update-queues.ts';
 
 const DEFAULT_LIMIT = 2_000_000;
 

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { buildContent } from '../build-content.ts';
 import { readContent } from '../parse/read-content.ts';
-import { nextMinor, withRaisedRevision } from '../release/raise-revision.ts';
+import { nextMinor, withRaisedRevision } from '#authoring/release/bump-revision.ts';
 import { nextLedger, unmarkedEdits } from '../release/releases.ts';
 import { verdictOn } from '../verdict.ts';
 import { writeContent } from '../write-content.ts';

@@ -8,7 +8,7 @@ import type { Located } from '../issue.ts';
 import { keyConceptOf, keyConceptsInOrder } from '../key-concepts.ts';
 import { cardSections, type Paragraph } from '../paragraphs.ts';
 import { BEFORE_QUESTION } from './question-boundary.ts';
-import { pick, written } from './taken-over.ts';
+import { pick, written } from './extract.ts';
 
 export function bankOf(
   module: CourseModule,

@@ -25,10 +25,10 @@ import { designLinks, designPages } from './design-pages.ts';
 import { drawingsOf } from './drawings.ts';
 import { introducingSections } from './introducing-sections.ts';
 import type { Located } from '../issue.ts';
-import { blocksOf } from '#content/lessons/minutes.ts';
+import { blocksOf } from '#content/lessons/blocks.ts';
 import { extraStepsOf, isExtraIn } from '../main-steps.ts';
 import { timesOf } from '../reading-time.ts';
-import { remembered } from '../remembered.ts';
+import { remembered } from '../memoise.ts';
 import { lessonOf, withSolvedSteps } from './lessons.ts';
 import { withOptionsShuffled } from './option-order.ts';
 import { outagePages, outageSummaries } from './outage-pages.ts';
@@ -40,9 +40,9 @@ import { keyConceptOf, keyConceptsInOrder } from '../key-concepts.ts';
 import { referencePages } from './reference-pages.ts';
 import { removedRecords } from './removed-records.ts';
 import { searchFile } from './search-entries.ts';
-import { storedName } from '#content/lessons/stored-name.ts';
+import { storedName } from '#content/lessons/section-log-key.ts';
 import { canMakeRevisionSheet } from '#content/lessons/summary.ts';
-import { citedBy, meaningsIn, pick, written } from './taken-over.ts';
+import { citedBy, meaningsIn, pick, written } from './extract.ts';
 import type { Block, Section } from '#content/lessons/section.ts';
 
 /**

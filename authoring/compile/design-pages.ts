@@ -2,8 +2,8 @@ import type { DesignLink, DesignPage, DesignPages, QuestionPages } from '#conten
 import type { Change } from '#content/simulations/design.ts';
 import { designModels } from '#simulation/design/catalog.ts';
 import { allSections, type Course } from '../course.ts';
-import { citedBy, meaningsIn, written } from './taken-over.ts';
-import { toldOutages } from './told-outages.ts';
+import { citedBy, meaningsIn, written } from './extract.ts';
+import { toldOutages } from './normalise-outages.ts';
 
 export function designPages(course: Course): DesignPages {
   const sections = new Map(allSections(course).map(({ value }) => [value.id, value]));

@@ -2,13 +2,13 @@ import { withReferringLast } from '#study/assessment/last-options.ts';
 import { hashText, randomFrom, shuffled } from '#base/random.ts';
 import { actionOf } from '../actions.ts';
 import type { Course } from '../course.ts';
-import type { OutageFile } from '../earlier-formats/outage-file.ts';
+import type { OutageFile } from '#authoring/legacy-formats/outage-file.ts';
 import type { Figure } from '#content/figures/figure.ts';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { remembered } from '../remembered.ts';
-import { withShuffledOptions } from './shuffled-options.ts';
+import { remembered } from '../memoise.ts';
+import { withShuffledOptions } from './shuffle-options.ts';
 
 /**
  * Shuffles the options of all guesses, predictions and the opening question, using their ids as the seed. Authors tend

@@ -1,11 +1,11 @@
 import type { OutagePage, OutagePages, OutageSummary } from '#content/compiled.ts';
 import { setUpPath } from '#simulation/design/paths.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
 import { allCards, sectionsOf, type Course } from '../course.ts';
 import { loadedModels } from '../lint/loaded-models.ts';
 import { withoutFigure } from './card-figures.ts';
-import { citedBy, meaningsIn } from './taken-over.ts';
-import { toldOutages, type ToldOutage } from './told-outages.ts';
+import { citedBy, meaningsIn } from './extract.ts';
+import { toldOutages, type ToldOutage } from './normalise-outages.ts';
 
 export function outagePages(course: Course): OutagePages {
   const outages = placedOutages(course).map(({ outage, module, section }): OutagePage => {

@@ -2,7 +2,7 @@ import type { ProvenPuzzle, PuzzleIndex, PuzzlePages } from '#content/compiled.t
 import { plainText } from '#content/text/markup.ts';
 import { allSections, type Course } from '../course.ts';
 import { withSharedGuide } from '../shared-guide.ts';
-import { citedBy, meaningsIn, pick, written } from './taken-over.ts';
+import { citedBy, meaningsIn, pick, written } from './extract.ts';
 
 /**
  * The puzzles in the order of the sections that teach them. Leaves out rounds without a proof, because they cannot be

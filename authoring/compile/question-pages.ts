@@ -1,10 +1,10 @@
 import type { QuestionPages, QuestionSummary } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
-import { trapWithId } from '../earlier-formats/trap-with-id.ts';
+import { trapWithId } from '#authoring/legacy-formats/normalise-trap.ts';
 import { paragraphsOf } from '../paragraphs.ts';
 import { modelSummaries } from './design-pages.ts';
 import { outageSummaries } from './outage-pages.ts';
-import { citedBy, meaningsIn, pick, written } from './taken-over.ts';
+import { citedBy, meaningsIn, pick, written } from './extract.ts';
 
 export function questionPages(course: Course): QuestionPages {
   const questions = course.questions.map((each) => ({ ...written(each), traps: each.value.traps.map(trapWithId) }));

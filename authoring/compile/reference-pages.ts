@@ -1,6 +1,6 @@
 import type { ReferencePages } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
-import { citedBy, meaningsIn, written } from './taken-over.ts';
+import { citedBy, meaningsIn, written } from './extract.ts';
 
 export function referencePages(course: Course): ReferencePages {
   const sections = new Map(allSections(course).map(({ value }) => [value.id, value]));

@@ -2,10 +2,10 @@ import type { SearchEntry, SearchFile } from '#content/compiled.ts';
 import { sectionsOf, type Course, type CourseModule } from '../course.ts';
 import { plainText } from '#content/text/markup.ts';
 import { canMakeRevisionSheet } from '#content/lessons/summary.ts';
-import { linkText } from '#simulation/lab/settings-text.ts';
+import { linkText } from '#simulation/lab/settings-params.ts';
 import { meaningfulWords } from '../meaningful-words.ts';
 import { offersReviews } from './question-pages.ts';
-import { textsOfOutage, toldOutages } from './told-outages.ts';
+import { textsOfOutage, toldOutages } from './normalise-outages.ts';
 
 /** `words` are further words that lead to the page. */
 const page = (path: string, title: string, about: string, words: string): SearchEntry => ({

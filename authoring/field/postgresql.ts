@@ -1,7 +1,7 @@
 /** Starts a PostgreSQL primary and its standby, as small as they can be. */
 import { appendFileSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { openLink, type Link } from './link.ts';
+import { openLink, type Link } from './proxy-link.ts';
 import { notStarted, waitFor, type Answer, type Recorder, type Server } from './recorder.ts';
 
 export interface Database extends Server {

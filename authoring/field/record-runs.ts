@@ -1,15 +1,15 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { RecordedRun } from '#content/figures/record.ts';
 import { allRuns } from './all-runs.ts';
 import { runBlocks } from './blocks/run-blocks.ts';
 import { writeContent } from '../write-content.ts';
-import { differencesInFacts, renewRecord } from './keep-record.ts';
-import { runnableLists, tryLists } from './lists/try-lists.ts';
+import { differencesInFacts, renewRecord } from './merge-recording.ts';
+import { runnableLists, tryLists } from './lists/run-command-lists.ts';
 import { MissingServerError } from './newer-servers.ts';
-import { withPlainNames } from './plain-names.ts';
+import { withPlainNames } from './normalise-transcript.ts';
 import { Recorder, type Recording } from './recorder.ts';
 import { versionOf } from './systems.ts';
 

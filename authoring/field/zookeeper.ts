@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { openLink, type Link } from './link.ts';
+import { openLink, type Link } from './proxy-link.ts';
 import { waitFor, type Answer, type Recorder, type Running, type Server } from './recorder.ts';
 
 /** Debian's package puts the library here. The library itself names what else it needs. */

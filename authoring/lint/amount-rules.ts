@@ -1,14 +1,14 @@
 import { situationsOf } from '#study/assessment/twins.ts';
 import type { Figure } from '#content/figures/figure.ts';
 import { countWords } from '#content/text/markup.ts';
-import { blocksOf, proseOf } from '#content/lessons/minutes.ts';
+import { blocksOf, proseOf } from '#content/lessons/blocks.ts';
 import { blocksOfCase } from '#content/lessons/opening-case.ts';
 import type { Block } from '#content/lessons/section.ts';
 import { sectionsOf, type Course, type CourseModule } from '../course.ts';
 import { type ContentIssue, type Located, issueIf } from '../issue.ts';
 import { timesOf, workloadOf } from '../reading-time.ts';
 import { isWithin, rangeText, wordsOfFigure, type Range } from './amounts.ts';
-import { completeModules } from './known.ts';
+import { completeModules } from './lint-index.ts';
 
 /** These are only warnings, so that nobody cuts a reason or a caveat to reach a figure. */
 export const amountWarnings = (course: Course): readonly ContentIssue[] =>

@@ -1,14 +1,14 @@
 import { CHECK_ITEMS } from '#study/assessment/check-size.ts';
 import { situationsOf } from '#study/assessment/twins.ts';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { checkFolderOf, itemsOf, sectionsOf, type CourseModule } from '../course.ts';
 import { type ContentIssue, issueAt, issueIf, withRemedy } from '../issue.ts';
-import { blocksOf, predictionOf } from '#content/lessons/minutes.ts';
-import { wholeQuestion } from '#content/questions/question-words.ts';
+import { blocksOf, predictionOf } from '#content/lessons/blocks.ts';
+import { wholeQuestion } from '#content/questions/question-text.ts';
 import { meaningfulWords } from '../meaningful-words.ts';
 import { appliedShare, itemsPerKeyConcept, itemsPerObjective } from './amounts.ts';
 import { guessIssues } from './guessable-banks.ts';
-import { completeModules, type Known, type Rule } from './known.ts';
+import { completeModules, type Known, type Rule } from './lint-index.ts';
 
 /** The pass mark is fixed, so a shorter check would be hard or impossible to pass. */
 export const banksFillTheirChecks: Rule = (course) =>

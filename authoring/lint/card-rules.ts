@@ -1,12 +1,12 @@
 import type { AnswerFigure, Card } from '#content/questions/card.ts';
 import { allCards } from '../course.ts';
-import { hasEarlierFigure } from '../earlier-formats/card-figures.ts';
+import { hasEarlierFigure } from '#authoring/legacy-formats/card-figures.ts';
 import { asFlaw, asStyle, issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { valueAt } from '../json-path.ts';
 import { countWords, markupNodes, plainText } from '#content/text/markup.ts';
-import { meaningErrors } from '../pictures/meaning-errors.ts';
-import { pictureFaults, type PictureFaults } from '../pictures/picture-faults.ts';
-import type { Rule } from './known.ts';
+import { meaningErrors } from '#authoring/pictures/semantic-errors.ts';
+import { pictureFaults, type PictureFaults } from '#authoring/pictures/picture-problems.ts';
+import type { Rule } from './lint-index.ts';
 
 /** Answers should have fewer than 12 words. With more than 20, a card no longer asks for a single fact. */
 const mostWordsOfAnswer = 20;

@@ -1,8 +1,8 @@
 import { hashText } from '#base/random.ts';
 import { asFlaw, issueIf } from '../issue.ts';
 import { allBlocks } from '../paragraphs.ts';
-import type { Rule } from './known.ts';
-import { unresolved } from './unresolved.ts';
+import type { Rule } from './lint-index.ts';
+import { unresolved } from './check-reference.ts';
 
 /** Code may say that it was run only while its lines are the ones that `npm run field` ran. */
 export const codeIsAsChecked: Rule = (course, known) =>

@@ -1,9 +1,9 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { allCards } from '../course.ts';
 import { issueIf, asStyle } from '../issue.ts';
 import { keyConceptOf } from '../key-concepts.ts';
 import { cardsPerKeyConcept, cardsPerKeyConceptOfOutline } from './amounts.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 
 /**
  * Each concept is one of the key concepts or belongs to one of them, and each key concept has enough cards to be

@@ -1,11 +1,11 @@
 import { citationsIn } from '#content/text/markup.ts';
 import { designModels } from '#simulation/design/catalog.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
-import { incidentSetUp } from '../earlier-formats/incident-set-up.ts';
+import { incidentSetUp } from '#authoring/legacy-formats/incident-config.ts';
 import { asFlaw, asStyle, issueIf, partAt, type ContentIssue } from '../issue.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 import { loadedModels } from './loaded-models.ts';
-import { unresolved, unresolvedIn } from './unresolved.ts';
+import { unresolved, unresolvedIn } from './check-reference.ts';
 
 /** Every rule of a design model says where it comes from, and the lessons that its answers link to exist. */
 export const designsNameSources: Rule = ({ designs }, known) =>

@@ -1,6 +1,6 @@
 import { drawing, type Drawing, type Point } from '#content/figures/drawing.ts';
 import { asFlaw, issueIf, type ContentIssue, type Located } from '../issue.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 import { allParts } from './texts.ts';
 
 /** Every wire of a drawing ends at a node that exists, and everything stands on the canvas. */

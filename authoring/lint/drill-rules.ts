@@ -1,6 +1,6 @@
 import { sectionsOf } from '../course.ts';
 import { issueAt, issueIf } from '../issue.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 
 /** Drills are asked in the check of their module, so its core has to teach their rule, unless they are only for practice. */
 export const drillsFitTheCourse: Rule = (course, known) =>

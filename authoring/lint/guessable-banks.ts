@@ -12,7 +12,7 @@ import {
   opposite,
   optionsWithOneRight,
 } from './guesser.ts';
-import type { Known } from './known.ts';
+import type { Known } from './lint-index.ts';
 
 export function guessIssues(module: CourseModule, known: Known): readonly ContentIssue[] {
   const bank = module.items.map(({ value }) => value).filter((item) => optionsWithOneRight(item).length > 0);

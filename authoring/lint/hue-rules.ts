@@ -1,6 +1,6 @@
 import { builtInHues, channelsOf, surfaces, themes, washOf } from '../hues.ts';
 import { issueIf } from '../issue.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 
 /** What WCAG 2.2 asks of text at level AA. */
 const LEAST_CONTRAST = 4.5;

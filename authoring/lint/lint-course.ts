@@ -3,23 +3,23 @@
  * exempt a piece of content from a rule.
  */
 import type { Course } from '../course.ts';
-import { certainIssues, type FileGap, type Reach } from '../gaps.ts';
+import { certainIssues, type FileGap, type Reach } from '../parse-gaps.ts';
 import { withSeverity, type ContentIssue, type Severity } from '../issue.ts';
 import { releaseIssues, removalIssues } from '../release/releases.ts';
 import { banksAreFair, banksFillTheirChecks } from './bank.ts';
 import { cardsAskOneFact, figuresFitTheirCards } from './card-rules.ts';
-import { claimsNameSources } from './claims.ts';
+import { claimsNameSources } from './citation-rules.ts';
 import { codeIsAsChecked } from './code-rules.ts';
 import { conceptsCanBeLearnt, orderNamesKeyConcepts } from './concept-rules.ts';
 import { adviceFitsItsModel, designsNameSources, incidentsFitTheirModels } from './design-rules.ts';
 import { drawingsAreWhole } from './drawing-rules.ts';
 import { drillsFitTheCourse } from './drill-rules.ts';
 import { huesCanBeRead } from './hue-rules.ts';
-import { keysFollowChance } from './key-counts.ts';
-import { knownOf, type Rule } from './known.ts';
+import { keysFollowChance } from './answer-key-counts.ts';
+import { knownOf, type Rule } from './lint-index.ts';
 import { modelsAreOrdered } from './model-rules.ts';
 import { courseCanBeShown, modulesAreWhole, splitsKeepProgress } from './module-rules.ts';
-import { namesAreSound } from './names.ts';
+import { namesAreSound } from './id-rules.ts';
 import { optionsAreSound } from './options.ts';
 import { outagesAreWhole } from './outage-rules.ts';
 import { inheritedGaps, picturesAreWhole, questionPicturesAreWhole } from './picture-rules.ts';
@@ -31,7 +31,7 @@ import { referencePagesFitTheLab } from './reference-page-rules.ts';
 import { referencesResolve } from './references.ts';
 import { runsArePossible } from './runs.ts';
 import { stepsCanBeWorked } from './step-rules.ts';
-import { strictCourseHasEveryPart } from './strict-parts.ts';
+import { strictCourseHasEveryPart } from './strict-fields.ts';
 import { summariesStandAlone } from './summary-rules.ts';
 import { tablesAreFull } from './table-rules.ts';
 import { askedTextIsUnfolded, coreNamesItsSteps, mainStepsStandAlone } from './teaching-steps.ts';

@@ -2,8 +2,8 @@ import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } fro
 import { allImplied, strongerThan } from '#content/reference/model-order.ts';
 import type { Model } from '#content/reference/models.ts';
 import { allBlocks } from '../paragraphs.ts';
-import type { Known, Rule } from './known.ts';
-import { unresolvedIn } from './unresolved.ts';
+import type { Known, Rule } from './lint-index.ts';
+import { unresolvedIn } from './check-reference.ts';
 
 /**
  * The models of a map must form a partial order, and what the map says about their histories must not contradict that

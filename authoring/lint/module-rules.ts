@@ -1,11 +1,11 @@
 import { situationsOf } from '#study/assessment/twins.ts';
 import { sectionsOf, type CourseModule } from '../course.ts';
 import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf } from '../issue.ts';
-import { blocksOf, isExperiment, proseWords } from '#content/lessons/minutes.ts';
+import { blocksOf, isExperiment, proseWords } from '#content/lessons/blocks.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
 import { isWithin, itemsPerDeeperSection, rangeText, wordsOfScreen } from './amounts.ts';
-import { completeModules, type Rule } from './known.ts';
+import { completeModules, type Rule } from './lint-index.ts';
 
 /** A module teaches what it promises, and its sections can be read. */
 export const modulesAreWhole: Rule = (course) =>

@@ -1,14 +1,14 @@
 import type { ForAuthors } from '#study/assessment/item-rules.ts';
-import { forAuthors } from '#study/assessment/kinds.ts';
+import { forAuthors } from '#study/assessment/item-kinds.ts';
 import { refersToOthers } from '#study/assessment/last-options.ts';
 import type { AnswerForm } from '#study/assessment/response.ts';
 import { allItems, allSections, type Course } from '../course.ts';
 import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf, withRemedy, partAt } from '../issue.ts';
 import type { Item, Option } from '#content/questions/item.ts';
 import { countWords, plainText } from '#content/text/markup.ts';
-import { blocksOf } from '#content/lessons/minutes.ts';
+import { blocksOf } from '#content/lessons/blocks.ts';
 import { optionsOf, partLists, type PartList } from './item-parts.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 
 /** How many times as long as the shortest option the longest may be, in characters. */
 const mostLengthRatio = 1.6;

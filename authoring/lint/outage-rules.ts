@@ -1,15 +1,15 @@
 import { citationsIn } from '#content/text/markup.ts';
 import { wireName } from '#content/outages/outage-diagram.ts';
 import type { DiagramLook, Outage, OutageMoment } from '#content/outages/outage.ts';
-import { checkedSettings } from '#simulation/design/settings.ts';
+import { checkedSettings } from '#simulation/design/model-settings.ts';
 import type { Course } from '../course.ts';
-import type { OutageFile } from '../earlier-formats/outage-file.ts';
+import type { OutageFile } from '#authoring/legacy-formats/outage-file.ts';
 import { issueIf, partAt, type ContentIssue, type Located, asStyle } from '../issue.ts';
 import { lessonOfOutage } from '../paragraphs.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 import { loadedModels } from './loaded-models.ts';
 import { lengthIssues, oneRight } from './options.ts';
-import { unresolved } from './unresolved.ts';
+import { unresolved } from './check-reference.ts';
 
 /** An outage cites its report, asks fair questions, changes only what its diagram has, and teaches its own card. */
 export const outagesAreWhole: Rule = ({ outages, designs }, known) =>

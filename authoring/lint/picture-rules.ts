@@ -2,12 +2,12 @@ import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { allItems, allSections, type Course } from '../course.ts';
-import { breaksPicture, type FileGap } from '../gaps.ts';
+import { breaksPicture, type FileGap } from '../parse-gaps.ts';
 import { asFlaw, type ContentIssue, issueAt, type Located } from '../issue.ts';
 import { isWithin } from '../json-path.ts';
-import { pictureFaults } from '../pictures/picture-faults.ts';
-import { remembered } from '../remembered.ts';
-import type { Rule } from './known.ts';
+import { pictureFaults } from '#authoring/pictures/picture-problems.ts';
+import { remembered } from '../memoise.ts';
+import type { Rule } from './lint-index.ts';
 
 /** The pictures of steps and summaries make sense, and would look whole on a small phone. */
 export const picturesAreWhole: Rule = (course) =>

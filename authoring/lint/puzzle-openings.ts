@@ -2,7 +2,7 @@ import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { countWords, plainText } from '#content/text/markup.ts';
 import { issueIf, withRemedy, type ContentIssue, type Located } from '../issue.ts';
 import { roundOpening } from './amounts.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 
 /**
  * Each round's situation, goal and guess are short enough to share a phone's screen with its board. This only applies to a

@@ -1,4 +1,4 @@
-import { isConverted } from '../earlier-formats/first-puzzles.ts';
+import { isConverted } from '#authoring/legacy-formats/legacy-puzzles.ts';
 import { asFlaw, asStyle, type ContentIssue, type Located, issueIf, partAt } from '../issue.ts';
 import type { Puzzle, Reason, Repair, RepairKit, Round } from '#content/puzzles/puzzle.ts';
 import {
@@ -11,10 +11,10 @@ import {
 } from '#content/puzzles/repair.ts';
 import { plainText } from '#content/text/markup.ts';
 import { claimIssues } from './claim-rules.ts';
-import type { Known, Rule } from './known.ts';
-import { repeatedIds } from './names.ts';
+import type { Known, Rule } from './lint-index.ts';
+import { repeatedIds } from './id-rules.ts';
 import { lengthIssues } from './options.ts';
-import { unresolved, unresolvedIn } from './unresolved.ts';
+import { unresolved, unresolvedIn } from './check-reference.ts';
 
 /**
  * A puzzle must be stored under its own name, link to the section that teaches it, and have a proof. The build checks

@@ -1,8 +1,8 @@
 import { asFlaw, issueAt } from '../issue.ts';
-import { runOfRecord } from '#view/figures/transcript/run-of-record.ts';
+import { runOfRecord } from '#view/figures/transcript/record-to-run.ts';
 import { unknownQuotationsIn } from '../parse/quoted-facts.ts';
 import { allBlocks } from '../paragraphs.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 import { allTexts } from './texts.ts';
 
 /**

@@ -1,9 +1,9 @@
 import type { RuleHarm, ReferencePage } from '#content/reference/reference-page.ts';
 import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
 import { catalogEntries } from '../loaded-protocols.ts';
-import type { Known, Rule } from './known.ts';
-import { repeatedIds } from './names.ts';
-import { unresolved, unresolvedIn } from './unresolved.ts';
+import type { Known, Rule } from './lint-index.ts';
+import { repeatedIds } from './id-rules.ts';
+import { unresolved, unresolvedIn } from './check-reference.ts';
 
 /**
  * A page to look up a protocol belongs to one that the lab can run. It says what goes wrong without each rule that the

@@ -1,13 +1,13 @@
 import { allCards, allItems, allSections, itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
 import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
 import { WHOLE_MODULE } from '#content/questions/item.ts';
-import { blocksOf } from '#content/lessons/minutes.ts';
+import { blocksOf } from '#content/lessons/blocks.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Section } from '#content/lessons/section.ts';
-import type { Known, Rule } from './known.ts';
-import { repeatedIds } from './names.ts';
+import type { Known, Rule } from './lint-index.ts';
+import { repeatedIds } from './id-rules.ts';
 import { allTexts } from './texts.ts';
-import { unresolved, unresolvedIn } from './unresolved.ts';
+import { unresolved, unresolvedIn } from './check-reference.ts';
 
 /** Every id that the content refers to must exist. */
 export const referencesResolve: Rule = (course, known) => [

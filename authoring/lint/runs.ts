@@ -4,7 +4,7 @@ import { joinedPath } from '../json-path.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Block } from '#content/lessons/section.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 
 type LintError = readonly [path: string, reason: string];
 

@@ -7,7 +7,7 @@ import { actionOf } from '../actions.ts';
 import { allSections, type Course } from '../course.ts';
 import { asFlaw, asStyle, issueAt, issueIf, partAt, withRemedy, type ContentIssue, type Located } from '../issue.ts';
 import { mainStepsOf } from '../main-steps.ts';
-import type { Rule } from './known.ts';
+import type { Rule } from './lint-index.ts';
 
 const MOST_STEPS = 12;
 const MOST_WORDS = 70;

@@ -1,11 +1,11 @@
-import { blocksOf } from '#content/lessons/minutes.ts';
+import { blocksOf } from '#content/lessons/blocks.ts';
 import type { Section } from '#content/lessons/section.ts';
 import { stepNamed } from '#content/lessons/step-answers.ts';
 import { canMakeRevisionSheet, SUMMARY_ID } from '#content/lessons/summary.ts';
 import { allSections, type CourseModule } from '../course.ts';
 import { asStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
-import { uncitedNumber } from './claims.ts';
-import type { Rule } from './known.ts';
+import { uncitedNumber } from './citation-rules.ts';
+import type { Rule } from './lint-index.ts';
 
 /** A summary can be read alone. In a strict course, every section of steps has one, and they replace the takeaways. */
 export const summariesStandAlone: Rule = (course) => [

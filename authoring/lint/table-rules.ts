@@ -4,8 +4,8 @@ import type { Block } from '#content/lessons/section.ts';
 import type { Course } from '../course.ts';
 import { issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { allBlocks } from '../paragraphs.ts';
-import { cellsWords } from '../pictures/meaning-errors.ts';
-import type { Rule } from './known.ts';
+import { cellsWords } from '#authoring/pictures/semantic-errors.ts';
+import type { Rule } from './lint-index.ts';
 import { allParts } from './texts.ts';
 
 /** Every row has a cell for each column, because the cells after a missing one would stand under the wrong headings. */

@@ -3,7 +3,7 @@ import type { Section } from '#content/lessons/section.ts';
 import { allCards, allItems, allSections } from '../course.ts';
 import { asFlaw, issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { extraStepsOf, mainStepsOf } from '../main-steps.ts';
-import type { Known, Rule } from './known.ts';
+import type { Known, Rule } from './lint-index.ts';
 
 const LEAST_MAIN_STEPS = 2;
 

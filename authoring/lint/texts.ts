@@ -1,10 +1,10 @@
 import * as z from 'zod';
 import { card } from '#content/questions/card.ts';
 import { allCards, allItems, allSections, type Course } from '../course.ts';
-import { schemaOfOutage } from '../earlier-formats/outage-file.ts';
+import { schemaOfOutage } from '#authoring/legacy-formats/outage-file.ts';
 import type { Located } from '../issue.ts';
 import { joinedPath } from '../json-path.ts';
-import { remembered } from '../remembered.ts';
+import { remembered } from '../memoise.ts';
 import { designText } from '#content/simulations/design.ts';
 import { markup } from '#content/ids.ts';
 import { markupNodes, type MarkupNode } from '#content/text/markup.ts';

@@ -1,5 +1,5 @@
 import type { Source } from '#content/reference/source.ts';
-import { operatingSettingsIn } from '#simulation/design/changes.ts';
+import { operatingSettingsIn } from '#simulation/design/change-rules.ts';
 import type { Course } from '../course.ts';
 import { issueAt, issueIf, type ContentIssue, asStyle } from '../issue.ts';
 import { repeatWarnings } from '../prove/repeated-rounds.ts';

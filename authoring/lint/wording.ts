@@ -3,8 +3,8 @@ import { issueAt, withRemedy, type ContentIssue } from '../issue.ts';
 import { markupNodes, type MarkupNode } from '#content/text/markup.ts';
 import { parseParagraphs } from '#content/text/paragraph-breaks.ts';
 import { optionsOf } from './item-parts.ts';
-import type { Rule } from './known.ts';
-import { doubleNegatives, everywhere, inOptions, negation, negativeStem, type Phrase } from './phrases.ts';
+import type { Rule } from './lint-index.ts';
+import { doubleNegatives, everywhere, inOptions, negation, negativeStem, type Phrase } from './banned-phrases.ts';
 import { allTexts, type LocatedText } from './texts.ts';
 
 export const wordingIsPlain: Rule = (course) =>

@@ -2,9 +2,9 @@ import { countWords } from '#content/text/markup.ts';
 import type { WorkedExample } from '#content/reference/worked-example.ts';
 import { asFlaw, asStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { isWithin, rangeText, wordsOfAnswer } from './amounts.ts';
-import { uncitedNumber } from './claims.ts';
-import type { Rule } from './known.ts';
-import { unresolvedIn } from './unresolved.ts';
+import { uncitedNumber } from './citation-rules.ts';
+import type { Rule } from './lint-index.ts';
+import { unresolvedIn } from './check-reference.ts';
 
 /**
  * A worked example answers the questions in order, at about the length that a learner would write. It may skip some, so

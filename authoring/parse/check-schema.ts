@@ -1,6 +1,6 @@
 /** Checks what an author has written against a schema, and says which key is wrong, in what, and what is expected there. */
 import * as z from 'zod';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { ContentIssue } from '../issue.ts';
 import { jsonPath } from '../json-path.ts';
@@ -16,8 +16,8 @@ import {
   schemaAt,
   type Keys,
   type Schema,
-} from './schema-parts.ts';
-import { allOf, expectedBy, placeAt, quoted, subjectAt, valuesOf, valueWords } from './schema-words.ts';
+} from './inspect-schema.ts';
+import { allOf, expectedBy, placeAt, quoted, subjectAt, valuesOf, valueWords } from './describe-schema.ts';
 
 export type SchemaError = Omit<ContentIssue, 'file'>;
 

@@ -15,17 +15,17 @@ import { sourcesFile } from '#content/reference/source.ts';
 import { moduleFile, questionsFile, track } from '#content/track.ts';
 import { whatIfsFile } from '#content/simulations/what-if.ts';
 import { workedExamplesFile } from '#content/reference/worked-example.ts';
-import { convertedCard, schemaOfCards, type CardsFile } from '../earlier-formats/card-figures.ts';
-import { withConceptOrder } from '../earlier-formats/concept-map.ts';
-import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '../earlier-formats/first-puzzles.ts';
-import { schemaOfOutage, type OutageFile } from '../earlier-formats/outage-file.ts';
-import { presentWhatIf } from '../former-wordings/conditions.ts';
-import { presentPuzzle } from '../former-wordings/games.ts';
+import { convertedCard, schemaOfCards, type CardsFile } from '#authoring/legacy-formats/card-figures.ts';
+import { withConceptOrder } from '#authoring/legacy-formats/concept-map.ts';
+import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '#authoring/legacy-formats/legacy-puzzles.ts';
+import { schemaOfOutage, type OutageFile } from '#authoring/legacy-formats/outage-file.ts';
+import { presentWhatIf } from '#authoring/legacy-wordings/conditions.ts';
+import { presentPuzzle } from '#authoring/legacy-wordings/games.ts';
 import { issueAt, issueIf, withRemedy, partAt, type ContentIssue, type Located } from '../issue.ts';
 import { queuesFile } from '../queue/queues-file.ts';
-import { withDecidedAnswers } from './decided-steps.ts';
+import { withDecidedAnswers } from './resolve-step-answers.ts';
 import { claimIssues, queueIssues, withoutClaims } from './queue-results.ts';
-import type { Entries, FileFormat, Surroundings } from './read-file.ts';
+import type { Entries, FileFormat, Surroundings } from './parse-file.ts';
 import { itemsFrom } from './twins.ts';
 
 export interface PlacedFormat<Value, Entry> extends FileFormat<Value, Entry> {

@@ -1,6 +1,6 @@
 /** Finds what an author has written but the build would leave out, although every file that it reads is valid JSON. */
 import { visit } from 'jsonc-parser';
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { ContentIssue } from '../issue.ts';
 import { jsonPath } from '../json-path.ts';
 import type { ContentFile } from './parse-json.ts';

@@ -9,13 +9,13 @@ import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Module, Track } from '#content/track.ts';
 import { itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
-import { certainIssues, type FileGap } from '../gaps.ts';
+import { certainIssues, type FileGap } from '../parse-gaps.ts';
 import { type ContentIssue, type Located, issueAt, issueIf, withRemedy } from '../issue.ts';
 import { isExtraIn } from '../main-steps.ts';
 import { formats } from './file-formats.ts';
 import type { ContentFile } from './parse-json.ts';
-import { Reader } from './reader.ts';
-import type { RunSimulation } from './simulated-runs.ts';
+import { Reader } from './course-reader.ts';
+import type { RunSimulation } from './expand-runs.ts';
 
 /** As much as could be read of a course that is not well formed. It is good enough to be checked, but not to be shown. */
 export interface Draft {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { courseFolder } from '../course-folder.ts';
-import { decodedFile } from './decoded-file.ts';
+import { decodedFile } from './decode-file.ts';
 import { looksLikeContent } from './ignored-content.ts';
 import type { ContentFile } from './parse-json.ts';
 

@@ -1,5 +1,5 @@
 import { failed } from '#base/result.ts';
-import type { RunSimulation } from './simulated-runs.ts';
+import type { RunSimulation } from './expand-runs.ts';
 import { simulate } from '#view/figures/runs/simulate.ts';
 import { catalogEntries } from '../loaded-protocols.ts';
 

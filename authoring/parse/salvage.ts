@@ -2,8 +2,8 @@
 import * as z from 'zod';
 import { jsonPath } from '../json-path.ts';
 import { nearestWord } from './nearest-word.ts';
-import { bare, isObject, isOptional, meantBy, schemaAt, type Keys, type Schema } from './schema-parts.ts';
-import { valuesOf } from './schema-words.ts';
+import { bare, isObject, isOptional, meantBy, schemaAt, type Keys, type Schema } from './inspect-schema.ts';
+import { valuesOf } from './describe-schema.ts';
 
 /** A place at which we do not know what the author meant. */
 export interface Gap {

@@ -5,12 +5,12 @@ import type { Item, ItemOf, Twin } from '#content/questions/item.ts';
 import { plainText } from '#content/text/markup.ts';
 import { changedPicture } from '#content/figures/picture-changes.ts';
 import type { Picture, PictureChange } from '#content/figures/picture.ts';
-import { withUnit } from '#content/questions/with-unit.ts';
+import { withUnit } from '#content/questions/append-unit.ts';
 import { issueAt, partAt, type ContentIssue, type Located } from '../issue.ts';
 import { changeErrors } from '../pictures/change-errors.ts';
 import { comparedPicture } from '../pictures/difference.ts';
-import { decidedOptions } from './decided-answers.ts';
-import type { RunSimulation } from './simulated-runs.ts';
+import { decidedOptions } from './resolve-options.ts';
+import type { RunSimulation } from './expand-runs.ts';
 
 type Twinned = ItemOf<'single' | 'numeric'>;
 type ChangedFact = Pick<

@@ -9,7 +9,7 @@ import {
 import type { Scene } from '#content/figures/scene.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { nearestWord } from '../parse/nearest-word.ts';
-import { allOf, quoted } from '../parse/schema-words.ts';
+import { allOf, quoted } from '#authoring/parse/describe-schema.ts';
 
 const PIXEL_LISTS = ['nodes', 'wires', 'notes', 'bars', 'charts', 'logs', 'crosses'] as const;
 

@@ -4,9 +4,9 @@ import { hashText } from '#base/random.ts';
 import type { PictureDifference } from '#content/questions/item.ts';
 import { idOfPart, listsOf, type Part } from '#content/figures/picture-changes.ts';
 import type { Picture } from '#content/figures/picture.ts';
-import { isTable } from '#view/figures/pictures/lay-out.ts';
+import { isTable } from '#view/figures/pictures/lay-out-picture.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { cellInWords, partInWords } from './part-words.ts';
+import { cellInWords, partInWords } from './describe-part.ts';
 
 interface Change {
   /** The names under which a target finds the parts. */

@@ -1,11 +1,11 @@
 import type { Claim, Round } from '#content/puzzles/puzzle.ts';
 import { finalBoard, messagePhrase } from '#view/figures/play/final-board.ts';
 import { sceneryOf } from '#view/figures/stage/scenery.ts';
-import { targetsOn } from '#view/figures/stage/target-words.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
+import { targetsOn } from '#view/figures/stage/target-labels.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { entryFor, reasonFor } from '#simulation/puzzles/judge.ts';
-import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
 

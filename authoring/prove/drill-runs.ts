@@ -9,7 +9,7 @@ import { cassandraModel } from '#simulation/design/models/cassandra/model.ts';
 import { lockModel } from '#simulation/design/models/lock/model.ts';
 import { postgresqlModel } from '#simulation/design/models/postgresql/model.ts';
 import { retryModel } from '#simulation/design/models/retry/model.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
 import type { StoredRuns } from '#study/drills/designs/stored-run.ts';
 import { setUpsOfSubject, type DrillSubject, type SubjectThreat } from '#study/drills/designs/subject.ts';
 import { cassandraSubject, lockSubject, postgresSubject, retrySubject } from '#study/drills/designs/subjects.ts';

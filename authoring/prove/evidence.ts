@@ -2,7 +2,7 @@
  * A search that finds no harm proves nothing if its bounds are so tight that nothing can happen. So every proof comes
  * with two runs within the same bounds: in one the protocol does its job, and in the other a weakened version breaks.
  */
-import { isSameMove, movesWithin, runTo } from '#simulation/lab/unlucky-run.ts';
+import { isSameMove, movesWithin, runTo } from '#simulation/lab/fuzz-run.ts';
 import type { CatalogEntry, Example, Observed } from '#simulation/protocols/kit/catalog-entry.ts';
 import { exampleOf, type Variation } from '#simulation/protocols/kit/variation.ts';
 import { apply, initialWorld } from '#simulation/simulator/apply.ts';

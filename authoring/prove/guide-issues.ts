@@ -2,9 +2,9 @@
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { isHighlighted } from '#view/figures/timeline/ending.ts';
 import { hasTimeline, storyOf } from '#view/figures/timeline/story.ts';
-import { conditionErrors, liveErrors } from '#simulation/puzzles/condition.ts';
+import { conditionErrors, liveErrors } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
 import { canonicalJson, digestText, hash64 } from '#simulation/simulator/digest.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';

@@ -1,6 +1,6 @@
 /** Finds every position that can follow a round's opening, and how far each is from the goal. */
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { gameFor } from '../loaded-protocols.ts';
 

@@ -1,11 +1,11 @@
 /** Describes the check of a guide for its author. */
-import { groupedBy } from '#base/grouped-by.ts';
-import { lastMoveWords } from '#view/figures/play/last-move-words.ts';
+import { groupedBy } from '#base/group-by.ts';
+import { lastMoveWords } from '#view/figures/play/describe-last-move.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import { factsAt } from '#simulation/puzzles/guide/facts.ts';
 import type { Tap } from '#simulation/puzzles/guide/taps.ts';
 import { moveSentences } from '#simulation/puzzles/prove.ts';
-import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import type { Position } from './position-graph.ts';
 import { isFalseAlarm, shareOf, type GuideCheck, type JudgedMove } from './prove-guide.ts';

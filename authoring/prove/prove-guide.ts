@@ -3,7 +3,7 @@ import type { GuideProof, Mistake } from '#content/puzzles/puzzle-guide.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import { exampleMistake, mistakeAfter } from '#simulation/puzzles/guide/mistakes.ts';
 import { runScript } from '#simulation/puzzles/guide/script.ts';
-import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { guideDigest } from './guide-issues.ts';
 import { positionGraph, type Position, type PositionGraph } from './position-graph.ts';

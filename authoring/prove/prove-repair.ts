@@ -3,7 +3,7 @@ import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Repair, RepairChoice } from '#content/puzzles/puzzle.ts';
 import { repairedSystem, repairsOf } from '#content/puzzles/repair.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { conditionErrors } from '#simulation/puzzles/condition.ts';
+import { conditionErrors } from '#simulation/puzzles/game-condition.ts';
 import { MOST_STATES, reaches } from '#simulation/puzzles/prove.ts';
 import { asFlaw, type ContentIssue, issueAt, issueIf, type Located, partAt } from '../issue.ts';
 import { gameFor } from '../loaded-protocols.ts';

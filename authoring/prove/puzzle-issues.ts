@@ -1,22 +1,22 @@
 import type { Course } from '../course.ts';
-import { isConverted } from '../earlier-formats/first-puzzles.ts';
+import { isConverted } from '#authoring/legacy-formats/legacy-puzzles.ts';
 import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { conditionErrors, liveErrors, testOf } from '#simulation/puzzles/condition.ts';
+import { conditionErrors, liveErrors, testOf } from '#simulation/puzzles/game-condition.ts';
 import { MOST_STATES, moveSentences, reaches } from '#simulation/puzzles/prove.ts';
-import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
 import { finalBoard, messagePhrase } from '#view/figures/play/final-board.ts';
 import { isMarked, phrasesOn } from '#view/figures/play/marks.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { gameFor } from '../loaded-protocols.ts';
-import { remembered } from '../remembered.ts';
+import { remembered } from '../memoise.ts';
 import { withSharedGuide } from '../shared-guide.ts';
 import { claimBoardIssues } from './claim-board-issues.ts';
 import { guideNameIssues, highlightIssues, staleGuideIssues } from './guide-issues.ts';
 import { repairIssues } from './prove-repair.ts';
-import { hasMark } from '#view/figures/board/tags.ts';
+import { hasMark } from '#view/figures/board/node-tags.ts';
 
 /**
  * Finds the mistakes in puzzles that show only when their games are loaded: unknown names of protocols and

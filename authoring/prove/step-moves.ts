@@ -4,13 +4,13 @@ import type { AskOf } from '#content/lessons/step.ts';
 import { arrivals } from '#view/figures/play/final-board.ts';
 import { boardMoves } from '#simulation/puzzles/board-moves.ts';
 import { replyTo, standingAfter, stepBoard, stepPlay } from '#view/figures/play/step-play.ts';
-import { factNames } from '#view/figures/board/tags.ts';
-import { conditionErrors, testOf } from '#simulation/puzzles/condition.ts';
+import { factNames } from '#view/figures/board/node-tags.ts';
+import { conditionErrors, testOf } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { gameFor } from '../loaded-protocols.ts';
-import { remembered } from '../remembered.ts';
+import { remembered } from '../memoise.ts';
 
 type Solution = NonNullable<AskOf<'move'>['solution']>;
 

@@ -1,7 +1,7 @@
 /** Plays a round with only the buttons that its board shows, and stops at every explained mistake. */
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
-import { choicesIn, offerAt } from '#simulation/puzzles/guide/offer.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
+import { choicesIn, offerAt } from '#simulation/puzzles/guide/guided-offer.ts';
 import { tapOf, type Tap } from '#simulation/puzzles/guide/taps.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';

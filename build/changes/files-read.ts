@@ -38,7 +38,7 @@ const readers: readonly (readonly [module: string, reads: readonly string[]])[] 
   ['tests/content/figures/figure-eight.test.ts', COURSE],
   ['tests/simulation/design/outage-set-ups.test.ts', COURSE],
   ['tests/simulation/design/revisions.test.ts', [...SAMPLES, 'tests/simulation/design/revisions/']],
-  ['tests/simulation/design/set-ups.ts', COURSE],
+  ['tests/simulation/design/configs.ts', COURSE],
   ['tests/study/drills/catalog.test.ts', ['tests/study/drills/families/']],
   ['tests/simulation/lab/narration.test.ts', COURSE],
   ['tests/simulation/puzzles/games/latency-map.test.ts', COURSE],

@@ -1,7 +1,7 @@
 /** Decides what `npm test -- changed` runs. The names are those of the steps in `build/commands/steps.mjs`. */
 import { affectedFiles, importersOf, isCode, moduleAt, type Module } from './affected-files.ts';
 import { changedFiles, projectFiles, rewordedFiles } from './changed-files.ts';
-import { affectedReleaseParts, allReleaseParts } from './release-parts.ts';
+import { affectedReleaseParts, allReleaseParts } from './release-steps.ts';
 
 /** A step that the plan does not name runs as usual. */
 export interface TestPlan {

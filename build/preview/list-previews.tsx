@@ -1,13 +1,13 @@
 import type { ComponentChild } from 'preact';
 import type { CheckBank, ModuleContent } from '#content/compiled.ts';
 import { blocksOfLesson } from '#content/lessons/lesson.ts';
-import { isExperiment, type Experiment } from '#content/lessons/minutes.ts';
-import { drillOf } from '#study/drills/drill-of.ts';
-import { drillHead, levels } from '#study/assessment/drill-head.ts';
+import { isExperiment, type Experiment } from '#content/lessons/blocks.ts';
+import { drillOf } from '#study/drills/build-drill.ts';
+import { drillHead, levels } from '#study/assessment/drill-metadata.ts';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { ArticleBlock } from '#view/screens/lesson/article/article-block.tsx';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
-import type { LessonData } from '#view/screens/lesson/lesson-places.ts';
+import type { LessonData } from '#view/screens/lesson/lesson-positions.ts';
 import type { StepAnswer } from '#view/screens/lesson/lesson-state.ts';
 import type { Services } from '#device/services/services.ts';
 import { Sheet } from '#view/ui/layout/sheet.tsx';

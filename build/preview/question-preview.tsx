@@ -1,9 +1,9 @@
 import { useMemo } from 'preact/hooks';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { ItemView } from '#view/screens/check/item-view.tsx';
+import { ItemView } from '#view/screens/check/check-item-view.tsx';
 import { createCheckModel } from '#view/screens/check/check-model.ts';
-import { draftOf } from '#view/features/item/draft.ts';
+import { draftOf } from '#view/features/item/answer-draft.ts';
 import type { Services } from '#device/services/services.ts';
 import { responseTo } from '#tests/support/responses.ts';
 

@@ -1,12 +1,12 @@
 import type { ComponentChild } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { actionOf } from '#authoring/actions.ts';
-import { pictureFaults } from '#authoring/pictures/picture-faults.ts';
+import { pictureFaults } from '#authoring/pictures/picture-problems.ts';
 import { rulesOf } from '#content/actions/actions.ts';
 import type { ModuleContent } from '#content/compiled.ts';
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
 import { isJudged } from '#content/lessons/step-answers.ts';
-import { References } from '#view/features/reading/references.tsx';
+import { References } from '#view/features/reading/references-provider.tsx';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import type { StepAnswer } from '#view/screens/lesson/lesson-state.ts';
 import type { Exits } from '#view/screens/lesson/step/step-frame.tsx';

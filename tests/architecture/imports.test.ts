@@ -83,7 +83,7 @@ test('every import follows the rules in tools/import-rules/import-rules.ts', () 
 test.each([
   ['src/base/a.ts', 'src/view/app/app.tsx'],
   ['src/view/app/a.ts', 'authoring/parse/parse.ts'],
-  ['src/view/app/a.ts', 'tests/support/learner.ts'],
+  ['src/view/app/a.ts', 'tests/support/scripted-learner.ts'],
   ['src/view/screens/today/a.ts', 'src/view/screens/lesson/lesson-model.ts'],
   ['src/view/screens/today/a.ts', 'src/device/storage/database.ts'],
   ['src/view/ui/a.ts', 'src/content/text/markup.ts'],
@@ -99,7 +99,7 @@ test.each([
 test.each([
   ['src/view/screens/today/a.ts', "import { a } from '#simulation/design/catalog.ts';", 'the design tool'],
   ['src/view/screens/lab/a.ts', "export * from '#simulation/design/catalog.ts';", 'the design tool'],
-  ['src/view/features/page/a.ts', "import type { A } from '#simulation/lab/settings.ts';", 'the lab'],
+  ['src/view/features/page/a.ts', "import type { A } from '#simulation/lab/lab-settings.ts';", 'the lab'],
   ['src/view/app/a.ts', "import('#view/screens/card-import/import-screen.tsx');", 'the import of cards'],
   [ROUTES, "import('#view/screens/sync/join-form.tsx');", 'sync'],
   ['src/device/services/a.ts', "new Worker(new URL('../workers/sync-worker.ts', import.meta.url));", 'sync'],

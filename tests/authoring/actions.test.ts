@@ -5,7 +5,7 @@ import { workloadOf } from '#authoring/reading-time.ts';
 import { rulesOf } from '#content/actions/actions.ts';
 import { rightAnswerOf, textsOfStep } from '#content/lessons/step-answers.ts';
 import { step as stepSchema } from '#content/lessons/step.ts';
-import { LONGEST_NAME_CHARACTERS } from '#study/progress/log/limits.ts';
+import { LONGEST_NAME_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { answerTo } from '#tests/support/step-answers.ts';
 import { issuesAfter, soundFixture } from './fixture.ts';

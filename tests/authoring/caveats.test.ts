@@ -1,10 +1,10 @@
 /** What makes a recipe safe, and what a command puts at stake, stands where a reader finds it. */
 import { expect, test } from 'vitest';
 import { allCards, allSections } from '#authoring/course.ts';
-import { trapWithId } from '#authoring/earlier-formats/trap-with-id.ts';
+import { trapWithId } from '#authoring/legacy-formats/normalise-trap.ts';
 import { mainStepsOf } from '#authoring/main-steps.ts';
 import { plainText } from '#content/text/markup.ts';
-import { blocksOf, proseOf } from '#content/lessons/minutes.ts';
+import { blocksOf, proseOf } from '#content/lessons/blocks.ts';
 import { stepNamed } from '#content/lessons/step-answers.ts';
 import { pinnedCourse } from '#tests/support/pinned-course.ts';
 import { expectCaveats } from './caveat-terms.ts';

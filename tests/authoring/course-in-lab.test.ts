@@ -6,7 +6,7 @@ import type { Round } from '#content/puzzles/puzzle.ts';
 import { simulation } from '#content/simulations/simulation.ts';
 import { labLink, labLinkOfPuzzle } from '#view/figures/player/lab-link.ts';
 import { simulate } from '#view/figures/runs/simulate.ts';
-import { scriptOf } from '#view/figures/play/run-of-game.ts';
+import { scriptOf } from '#view/figures/play/game-to-run.ts';
 import { createLabModel } from '#view/screens/lab/lab-model.ts';
 import { settingsIn } from '#view/screens/lab/settings-link.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';

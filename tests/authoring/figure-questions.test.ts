@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { figureClaims } from '#authoring/prove/figure-claims.ts';
-import { readResults, resultErrors, storedAnswers } from '#authoring/prove/settle-figures.ts';
+import { readResults, resultErrors, storedAnswers } from '#authoring/prove/prove-figures.ts';
 import { proofQuestion } from '#view/figures/proof/proof-questions.ts';
 import { storedAnswer } from '#view/figures/proof/stored-answer.ts';
 

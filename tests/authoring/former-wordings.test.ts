@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { presentCondition, presentSystem, presentWhatIf } from '#authoring/former-wordings/conditions.ts';
-import { presentPieces } from '#authoring/former-wordings/quotes.ts';
+import { presentCondition, presentSystem, presentWhatIf } from '#authoring/legacy-wordings/conditions.ts';
+import { presentPieces } from '#authoring/legacy-wordings/quotes.ts';
 import { issueLine } from '#authoring/issue.ts';
-import { decidedOptions } from '#authoring/parse/decided-answers.ts';
-import { withDecidedAnswers } from '#authoring/parse/decided-steps.ts';
+import { decidedOptions } from '#authoring/parse/resolve-options.ts';
+import { withDecidedAnswers } from '#authoring/parse/resolve-step-answers.ts';
 import { parse } from '#authoring/parse/parse.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { withSimulatedRuns } from '#authoring/parse/simulated-runs.ts';
+import { withSimulatedRuns } from '#authoring/parse/expand-runs.ts';
 import { puzzleIssues } from '#authoring/prove/puzzle-issues.ts';
 import { assert } from '#base/assert.ts';
 import { parsedCourse } from '#build/compiled-content.ts';

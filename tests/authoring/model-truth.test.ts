@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parsedCourse } from '#build/compiled-content.ts';
 import { allSections } from '#authoring/course.ts';
-import { blocksOf } from '#content/lessons/minutes.ts';
+import { blocksOf } from '#content/lessons/blocks.ts';
 import { causalViolation } from '#tests/support/causal.ts';
-import { checkedModels, forbids, partsOf } from './models-by-force.ts';
+import { checkedModels, forbids, partsOf } from './brute-force-models.ts';
 
 const course = parsedCourse(join(import.meta.dirname, '../..'));
 const maps = allSections(course).flatMap(({ value }) => blocksOf(value).filter((block) => block.kind === 'models'));

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { allSections } from '#authoring/course.ts';
-import { blocksOf, proseOf } from '#content/lessons/minutes.ts';
+import { blocksOf, proseOf } from '#content/lessons/blocks.ts';
 import type { Section } from '#content/lessons/section.ts';
 import { stepNamed } from '#content/lessons/step-answers.ts';
 import { pinnedCourse, pinnedJson } from '#tests/support/pinned-course.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { minutesOfReading, minutesWithExercises, timesOf, workloadOf } from '#authoring/reading-time.ts';
-import { proseWords } from '#content/lessons/minutes.ts';
+import { proseWords } from '#content/lessons/blocks.ts';
 import type { Ask } from '#content/lessons/step.ts';
 import { filler, soundFixture, type Fixture } from './fixture.ts';
 import { askIn, stepIn, stepsFixture } from './steps-fixture.ts';

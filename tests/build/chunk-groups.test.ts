@@ -18,7 +18,7 @@ test.each([
   ['src/device/storage/event-schema.ts', undefined],
   ['src/simulator-like/apply.ts', undefined],
   ['src/view/screens/review/review-screen.tsx', 'review'],
-  ['src/view/screens/review/review-over.tsx', undefined],
+  ['src/view/screens/review/review-end.tsx', undefined],
 ])('%s goes into the first chunk that asks for it: %s', (file, expected) => {
   expect(chunkOf(file)).toBe(expected);
 });

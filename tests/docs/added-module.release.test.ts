@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { copyRepository, follow, run } from './follow.ts';
+import { copyRepository, follow, run } from './follow-guide.ts';
 
 const copy = copyRepository();
 const course = join(copy, 'content/distributed-systems');

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
-import { copyRepository, documents, follow, run } from './follow.ts';
+import { copyRepository, documents, follow, run } from './follow-guide.ts';
 
 const copy = copyRepository();
 afterAll(() => rmSync(copy, { recursive: true }));

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { patched } from './apply-sample.ts';
 import { codeBlocksIn } from './code-blocks.ts';
 import { commandError, commandsIn, pathsIn } from './commands.ts';
-import { documents as followed } from './follow.ts';
+import { documents as followed } from './follow-guide.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 

@@ -3,7 +3,7 @@
  */
 import type { BrowserContext, Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { nameOfQuestion } from '#content/questions/question-words.ts';
+import { nameOfQuestion } from '#content/questions/question-text.ts';
 import { expect, firstMorning, installed, morningAfter, open, started, test } from './support/app-test.ts';
 import { thisVersion } from './support/builds.ts';
 import { takeCheckMissingOne } from './support/check-taker.ts';
@@ -21,9 +21,9 @@ import {
   sectionIsOpen,
   turnPage,
 } from './support/learner.ts';
-import { fixDraws } from './support/fixed-draw.ts';
+import { fixDraws } from './support/fixed-seed.ts';
 import { createProfile } from './support/profile.ts';
-import { stored } from './support/stored.ts';
+import { stored } from './support/database.ts';
 
 const section = 'learn/5.1/two-machines-is-enough/';
 const nextSection = 'learn/5.1/how-far-is-a-network-call/';

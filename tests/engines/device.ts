@@ -2,7 +2,7 @@ import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import type { EngineBrowser, Folders } from './engine-browser.ts';
-import { createScreen, type Screen } from './screen.ts';
+import { createScreen, type Screen } from './screen-driver.ts';
 
 /** A phone or a laptop, whose storage survives when the browser is closed. */
 export interface Device {

@@ -16,7 +16,7 @@ import {
   restoreBackup,
   saveBackup,
 } from './learner.ts';
-import type { Screen } from './screen.ts';
+import type { Screen } from './screen-driver.ts';
 
 /** Restores three weeks of study, after which some cards are due. Returns the number of entries in the log. */
 async function bringStudiedWeeks(screen: Screen, url: string): Promise<number> {

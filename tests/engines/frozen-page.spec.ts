@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './engine-test.ts';
 import { logOf } from './learner.ts';
-import type { Screen } from './screen.ts';
+import type { Screen } from './screen-driver.ts';
 
 /** Keeps the app's next write of this kind from ending, as a slow disk would. It runs in the page. */
 function prolongNext(method: 'add' | 'clear'): void {

@@ -5,8 +5,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from '@playwright/test';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { readDatabase, type Stored } from '../e2e/support/stored.ts';
-import type { Screen } from './screen.ts';
+import { readDatabase, type Stored } from '#tests/e2e/support/database.ts';
+import type { Screen } from './screen-driver.ts';
 
 /** Reads the log from the database. */
 export const logOf = async (screen: Screen): Promise<readonly LogEvent[]> =>

@@ -1,10 +1,10 @@
 /** Progress goes from one device to another and back in every engine, through the fake GitHub. */
 import { expect } from '@playwright/test';
-import { codeOf, newKey } from '#device/services/sync/pairing-code.ts';
+import { codeOf, newKey } from '#device/services/sync/sync-code.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { test } from './engine-test.ts';
 import { logOf } from './learner.ts';
-import type { Screen } from './screen.ts';
+import type { Screen } from './screen-driver.ts';
 
 async function join(screen: Screen, url: string, code: string): Promise<void> {
   await screen.open(`${url}you/sync/`);

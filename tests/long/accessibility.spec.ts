@@ -5,7 +5,7 @@ import { hashText } from '#base/random.ts';
 import type { ServedSite } from '#build/serve.mjs';
 import { backupScenes } from '#tools/screenshots/backup-scenes.ts';
 import { designScenes } from '#tools/screenshots/design-scenes.ts';
-import { forms, type Form } from '#tools/screenshots/forms.ts';
+import { forms, type Form } from '#tools/screenshots/display-variants.ts';
 import { learnerScenes } from '#tools/screenshots/learner-scenes.ts';
 import { otherScenes } from '#tools/screenshots/other-scenes.ts';
 import { practiceScenes } from '#tools/screenshots/practice-scenes.ts';

@@ -11,7 +11,7 @@ import { expect, installed, morningAfter, open, test as appTest } from '../e2e/s
 import { answerItem } from '../e2e/support/check-taker.ts';
 import { gradeCard, openReview, readSection, sectionIsOpen } from '../e2e/support/learner.ts';
 import { otherCourses } from '../e2e/support/release-tags.ts';
-import { storedRows } from '../e2e/support/stored.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 
 /** Words of the real course. "Server" and "network" alone are missing, because the app also has to speak of its own. */
 const subjectWords =

@@ -5,10 +5,10 @@ import { EXTRA_STEPS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, open } from '../e2e/support/app-test.ts';
 import { answerItem, canBeMissed, itemsLeft } from '../e2e/support/check-taker.ts';
 import { test } from '../e2e/support/devices-test.ts';
-import { fixDraws } from '../e2e/support/fixed-draw.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
 import { button } from '../e2e/support/own-cards.ts';
 import { olderReleases } from '../e2e/support/release-tags.ts';
-import { stored, storedRows } from '../e2e/support/stored.ts';
+import { stored, storedRows } from '#tests/e2e/support/database.ts';
 import { exchange, join, status } from '../e2e/support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });

@@ -3,8 +3,8 @@ import { answerWithin } from '#simulation/design/answers.ts';
 import { MOST_FAULTS } from '#simulation/design/faults.ts';
 import { createHarmFinder } from '#simulation/design/harm-finder.ts';
 import { countOf } from '#simulation/design/risks.ts';
-import { checkLaws } from '../simulation/design/laws.ts';
-import { models, offeredSettings } from '../simulation/design/set-ups.ts';
+import { checkLaws } from '#tests/simulation/design/properties.ts';
+import { models, offeredSettings } from '#tests/simulation/design/configs.ts';
 import { sampleOf, sampleOrWhole } from '../support/sweep.ts';
 
 interface HarmFinderModule {
@@ -12,7 +12,7 @@ interface HarmFinderModule {
 }
 
 vi.mock(import('#simulation/design/harm-finder.ts'), async (original) => {
-  const { withRememberedSearches } = await import('../simulation/design/remembered-searches.ts');
+  const { withRememberedSearches } = await import('#tests/simulation/design/cached-searches.ts');
   return { createHarmFinder: withRememberedSearches((await original()).createHarmFinder) };
 });
 

@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { sampleOrWhole, sampleUntilRelease } from '#tests/support/sweep.ts';
-import { checkPruning } from '../simulation/design/laws.ts';
-import { models, sampledSettings } from '../simulation/design/set-ups.ts';
+import { checkPruning } from '#tests/simulation/design/properties.ts';
+import { models, sampledSettings } from '#tests/simulation/design/configs.ts';
 
 test.each(models)('the pruned search of $id agrees with the whole one', { timeout: 3_600_000 }, (model) => {
   sampleUntilRelease(sampledSettings(model, sampleOrWhole(12, 200), 2), 2).forEach((settings, turn) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseDrillId } from '#study/assessment/drill-head.ts';
+import { parseDrillId } from '#study/assessment/drill-metadata.ts';
 import { headOf, startAttempt } from '#study/assessment/check-attempt.ts';
 import { loadNewQuestion } from '#view/screens/review/load-questions.ts';
 import { readReview } from '#tests/support/read-review.ts';
@@ -7,7 +7,7 @@ import { now, readCourse } from '#tools/screenshots/studied-weeks.ts';
 import { root } from '#tests/support/built-site.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { pinnedContent } from '#tests/support/pinned-course.ts';
-import { createLearner } from '#tests/support/learner.ts';
+import { createLearner } from '#tests/support/scripted-learner.ts';
 
 const { content, module } = await readCourse(root);
 

@@ -7,9 +7,9 @@ import { root } from '#tests/support/built-site.ts';
 import { expect, open, test } from '../e2e/support/app-test.ts';
 import { violationsOn } from '../e2e/support/axe.ts';
 import { itemsLeft, takeCheckMissingOne } from '../e2e/support/check-taker.ts';
-import { fixDraws } from '../e2e/support/fixed-draw.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
 import { counter, openCard, openReview } from '../e2e/support/learner.ts';
-import { storedRows } from '../e2e/support/stored.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 import { studiedMorning } from '../e2e/support/studied-weeks.ts';
 
 test.use({ serviceWorkers: 'block' });
@@ -43,7 +43,9 @@ for (const module of sampleOf(['5.1', '5.2', '5.3'], 1)) {
 }
 
 test('if the drills cannot be loaded, their page says so and a check asks ten written questions', async ({ page }) => {
-  await page.route('**/drill-of-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'cut off' }));
+  await page.route('**/build-drill-*.js', (route) =>
+    route.fulfill({ contentType: 'text/javascript', body: 'cut off' }),
+  );
   await open(page, 'practise/drills/compare-vectors/');
   await expect(page.locator('main').getByText('Some questions haven’t been downloaded yet')).toBeVisible();
   await open(page, 'check/5.1/');

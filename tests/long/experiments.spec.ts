@@ -11,7 +11,7 @@ import { keptFiles } from '../e2e/support/replaceable-site.ts';
 import { press } from '../e2e/support/keyboard.ts';
 import { readAnswer } from '../e2e/support/learner.ts';
 import { walk } from '../e2e/support/walk.ts';
-import { test as lookingTest } from '../e2e/support/looking-test.ts';
+import { test as lookingTest } from '#tests/e2e/support/shared-tab-test.ts';
 
 interface Experiment {
   readonly path: string;

@@ -1,6 +1,6 @@
 /** A learner has left much unfinished in the installed release 3c1a735d, accepts this version, and goes offline. */
 import type { Page } from '@playwright/test';
-import { drillOf } from '#study/drills/drill-of.ts';
+import { drillOf } from '#study/drills/build-drill.ts';
 import { nextItem, openAttempt, withSubstitutes } from '#study/assessment/check-attempt.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
@@ -18,7 +18,7 @@ import {
   updatePrompt,
   type ReplaceableSite,
 } from '../e2e/support/replaceable-site.ts';
-import { stored, storedRows } from '../e2e/support/stored.ts';
+import { stored, storedRows } from '#tests/e2e/support/database.ts';
 import { studiedMorning } from '../e2e/support/studied-weeks.ts';
 import { olderReleases } from '../e2e/support/release-tags.ts';
 

@@ -15,10 +15,10 @@ import { expect, started, test } from '../e2e/support/app-test.ts';
 import { nextVersion, thisVersion } from '../e2e/support/builds.ts';
 import { startKillable } from '../e2e/support/killable-browser.ts';
 import { runningScript, serveReplaceable } from '../e2e/support/replaceable-site.ts';
-import { stored, type Stored } from '../e2e/support/stored.ts';
+import { stored, type Stored } from '#tests/e2e/support/database.ts';
 import { restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-weeks.ts';
 import { activities, type Activity, type Sitting } from './killed/activities.ts';
-import { watch } from './killed/restless-learner.ts';
+import { watch } from './killed/random-input.ts';
 
 const ALL_KILLS = Number(process.env['KILLS'] ?? sampleOrWhole(10, 30));
 /** Kills for each profile. With many more, the learner would run out of sections to read. */

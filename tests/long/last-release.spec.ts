@@ -26,7 +26,7 @@ import {
   updatePrompt,
   type ReplaceableSite,
 } from '../e2e/support/replaceable-site.ts';
-import { stored, storedRow } from '../e2e/support/stored.ts';
+import { stored, storedRow } from '#tests/e2e/support/database.ts';
 import { studiedBackup, studiedMorning } from '../e2e/support/studied-weeks.ts';
 import { olderReleases } from '../e2e/support/release-tags.ts';
 

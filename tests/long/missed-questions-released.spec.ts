@@ -4,10 +4,10 @@ import type { Item } from '#content/questions/item.ts';
 import { expect, morningAfter, open } from '../e2e/support/app-test.ts';
 import { putTogether, takeCheckMissingOne } from '../e2e/support/check-taker.ts';
 import { test } from '../e2e/support/devices-test.ts';
-import { fixDraws } from '../e2e/support/fixed-draw.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
 import { counter, gradeCard, openCard } from '../e2e/support/learner.ts';
 import { button } from '../e2e/support/own-cards.ts';
-import { stored } from '../e2e/support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 import { exchange, join, syncNow } from '../e2e/support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });

@@ -7,8 +7,8 @@ import { expect } from '../e2e/support/app-test.ts';
 import { puzzlesOf } from '../e2e/support/course.ts';
 import { emptyTally, playByTouch } from './round-by-touch.ts';
 import { walk } from '../e2e/support/walk.ts';
-import { test } from '../e2e/support/looking-test.ts';
-import { gameOf } from './shortest-way.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
+import { gameOf } from './solution-taps.ts';
 
 test.use({ reducedMotion: 'reduce' });
 

@@ -2,7 +2,7 @@
 import { records } from '#tests/support/records.ts';
 import { expect, open } from '../e2e/support/app-test.ts';
 import { conceptPages } from '../e2e/support/course.ts';
-import { test } from '../e2e/support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { overflow } from '../e2e/support/overflow.ts';
 import { keysOf, walk } from '../e2e/support/walk.ts';
 

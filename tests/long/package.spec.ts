@@ -19,7 +19,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { expect, firstMorning, installed, morningAfter } from '../e2e/support/app-test.ts';
 import { packedFile, thisVersionBelow } from '../e2e/support/builds.ts';
 import { gradeCard, openCard, readSection } from '../e2e/support/learner.ts';
-import { stored } from '../e2e/support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 import { usersEnvironment as env } from '../e2e/support/users-environment.ts';
 import { otherInstalls } from '../e2e/support/release-tags.ts';
 

@@ -10,7 +10,7 @@ import { violationsOn } from '../e2e/support/axe.ts';
 import { puzzlesOf } from '../e2e/support/course.ts';
 import { press } from '../e2e/support/keyboard.ts';
 import { expectMoves, openByLink, refute } from '../e2e/support/puzzle-player.ts';
-import { gameOf, labelOfTap, tapsThrough } from './shortest-way.ts';
+import { gameOf, labelOfTap, tapsThrough } from './solution-taps.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 

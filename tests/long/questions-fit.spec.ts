@@ -9,14 +9,14 @@ import type { Item } from '#content/questions/item.ts';
 import { families } from '#study/drills/catalog.ts';
 import { linearizableReads } from '#study/drills/families/linearizable-reads.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
-import { type Level, levels } from '#study/assessment/drill-head.ts';
+import { type Level, levels } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '#study/drills/family.ts';
 import { sampleOf } from '#tests/support/sweep.ts';
 import { isPinned } from '#tests/support/pinned-course.ts';
 import { expect } from '../e2e/support/app-test.ts';
 import { answerItem } from '../e2e/support/check-taker.ts';
 import { checkBank, deeperBank } from '../e2e/support/course.ts';
-import { test } from '../e2e/support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { askOnly } from '../e2e/support/one-question.ts';
 import { walk } from '../e2e/support/walk.ts';
 

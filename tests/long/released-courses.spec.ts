@@ -10,13 +10,13 @@ import { courseOfCommit, FIRST_RELEASE, lacksHistory } from '#tests/support/othe
 import { press } from '#tools/screenshots/scene.ts';
 import { expect, installed, open, test as appTest } from '../e2e/support/app-test.ts';
 import { shipped } from '../e2e/support/course.ts';
-import { expectAnnounced } from '../e2e/support/heard.ts';
+import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 import { press as pressByKey } from '../e2e/support/keyboard.ts';
 import { readSection, recallAll } from '../e2e/support/learner.ts';
 import { playOutage } from '../e2e/support/outage.ts';
 import { openPuzzle, startRound, expectMoves } from '../e2e/support/puzzle-player.ts';
 import { otherCourses } from '../e2e/support/release-tags.ts';
-import { storedRows } from '../e2e/support/stored.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 
 /** Its advice has steps, and records that followed them. */
 const RELEASE_WITH_STEPS = '37c2a1b7';

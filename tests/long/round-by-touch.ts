@@ -1,18 +1,18 @@
 /** Plays a round of a puzzle as a finger would, and notes what is wrong with the board in each position. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
-import { boardOfReplay } from '#view/figures/play/board-of-replay.ts';
+import { boardOfReplay } from '#view/figures/play/replay-board.ts';
 import { boardMoves } from '#simulation/puzzles/board-moves.ts';
 import { chipsOf, type Chip } from '#view/figures/board/chips.ts';
 import { recentChips } from '#view/figures/stage/recent-chips.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import type { Handle } from '#simulation/simulator/board.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { flawsOfBoard, reachOf, shapeOfFacts } from '../e2e/support/board.ts';
 import { expectMoves, openByLink, rightTarget } from '../e2e/support/puzzle-player.ts';
-import { labelOfTap, tapsThrough } from './shortest-way.ts';
+import { labelOfTap, tapsThrough } from './solution-taps.ts';
 import { faultsAmong } from '#view/figures/timeline/faults.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 

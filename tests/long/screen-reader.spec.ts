@@ -6,7 +6,7 @@ import { plainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../e2e/support/app-test.ts';
 import { openItem, putTogether } from '../e2e/support/check-taker.ts';
 import { checkBank, moduleContent, trackFront } from '../e2e/support/course.ts';
-import { fixDraws } from '../e2e/support/fixed-draw.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
 import { counter, gradeButton, openCard, readAnswer } from '../e2e/support/learner.ts';
 import { askForMarkdown, button, pictureFile, side } from '../e2e/support/own-cards.ts';
 import { firstAnswer } from '../e2e/support/first-question.ts';

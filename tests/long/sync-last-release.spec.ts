@@ -39,7 +39,7 @@ import {
   side,
   writeCardWithPicture,
 } from '../e2e/support/own-cards.ts';
-import { stored, storedRow } from '../e2e/support/stored.ts';
+import { stored, storedRow } from '#tests/e2e/support/database.ts';
 import { chooseWeekly, restoreFinished, restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-weeks.ts';
 import { enterAccess, exchange, join, shownCode, status, syncNow } from '../e2e/support/syncing.ts';
 import { olderReleases } from '../e2e/support/release-tags.ts';

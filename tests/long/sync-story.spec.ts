@@ -6,7 +6,7 @@ import { reasonToSkip } from '#tests/support/sync/install-servers.ts';
 import { startSeaweedFs } from '#tests/support/sync/seaweedfs.ts';
 import { expect, open, test } from '../e2e/support/app-test.ts';
 import { gradeCard, openReview } from '../e2e/support/learner.ts';
-import { stored, storedRows } from '../e2e/support/stored.ts';
+import { stored, storedRows } from '#tests/e2e/support/database.ts';
 import { restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-weeks.ts';
 import { enterAccess, join, renameReview, shownCode, status, syncNow } from '../e2e/support/syncing.ts';
 

@@ -10,8 +10,8 @@ import type { CheckRow, PromptRow, SectionRow } from '#study/progress/projection
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { nextItem, resultOf, withAnswer, withSubstitutes } from '#study/assessment/check-attempt.ts';
 import { namedContent, type ContentService } from '#device/services/content/content-service.ts';
-import { foreignShareOf } from '#device/services/content/foreign-share.ts';
-import { createLearner } from '#tests/support/learner.ts';
+import { foreignShareOf } from '#device/services/content/foreign-ids.ts';
+import { createLearner } from '#tests/support/scripted-learner.ts';
 import { idsToStart, readReview } from '#tests/support/read-review.ts';
 import { standingFrom } from '#tests/support/standing.ts';
 import { pinnedFiles } from '#tests/support/pinned-course.ts';

@@ -2,11 +2,11 @@
 import { openDB } from 'idb';
 import { describe, expect, test } from 'vitest';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { inOrder } from '#study/progress/log/order.ts';
+import { inOrder } from '#study/progress/log/event-order.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { isPresent, needsChoice, textOf, textsOf } from '#study/progress/writing/writing.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { moveOldTextsToLog } from '#device/services/study/old-texts.ts';
+import { moveOldTextsToLog } from '#device/services/study/legacy-texts.ts';
 import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
 import { sample } from './samples.ts';
 

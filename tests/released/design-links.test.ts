@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { setUpFragment, setUpOfFragment } from '#simulation/design/set-up-link.ts';
-import { models } from '../simulation/design/set-ups.ts';
+import { setUpFragment, setUpOfFragment } from '#simulation/design/config-link.ts';
+import { models } from '#tests/simulation/design/configs.ts';
 import { linesOf, newerLinks, sample } from './samples.ts';
 
 const links = [...linesOf(sample('design-links.txt')), ...newerLinks];

@@ -1,14 +1,14 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import { setUpPath } from '#simulation/design/paths.ts';
-import { setUpOfFragment } from '#simulation/design/set-up-link.ts';
+import { setUpOfFragment } from '#simulation/design/config-link.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { setUpsOf } from '#device/services/design-review/filed-set-up.ts';
+import { setUpsOf } from '#device/services/design-review/saved-config.ts';
 import { setUpField } from '#device/services/design-review/review-fields.ts';
 import { designReviewMarkdown } from '#device/services/design-review/review-markdown.ts';
-import { WITHDRAWN_ADVICE } from '#device/services/design-review/withdrawn-words.ts';
+import { WITHDRAWN_ADVICE } from '#device/services/design-review/withdrawn-advice.ts';
 import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
-import { models } from '../simulation/design/set-ups.ts';
+import { models } from '#tests/simulation/design/configs.ts';
 import { sample } from './samples.ts';
 
 async function reviewOf(release: string) {

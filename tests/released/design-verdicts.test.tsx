@@ -5,13 +5,13 @@ import { expect, test } from 'vitest';
 import { plainText } from '#content/text/markup.ts';
 import { answersFor, type DesignAnswer } from '#simulation/design/answers.ts';
 import type { DesignModel, SetUp } from '#simulation/design/model.ts';
-import { setUpOfFragment } from '#simulation/design/set-up-link.ts';
+import { setUpOfFragment } from '#simulation/design/config-link.ts';
 import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
 import type { Design } from '#view/screens/design/load-design.ts';
-import { verdictWords } from '#view/screens/design/verdict-words.ts';
-import { Verdict } from '#view/screens/design/verdict.tsx';
-import { withoutBackticks } from '#view/ui/text/with-code.tsx';
-import { models, proseOf } from '../simulation/design/set-ups.ts';
+import { verdictWords } from '#view/screens/design/verdict-text.ts';
+import { Verdict } from '#view/screens/design/design-verdict.tsx';
+import { withoutBackticks } from '#view/ui/text/text-with-code.tsx';
+import { models, proseOf } from '#tests/simulation/design/configs.ts';
 import { linesOf, sample } from './samples.ts';
 
 /** Records are keyed by question. Everything but `counts` lists only what was visible without a tap. */

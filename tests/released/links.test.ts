@@ -4,7 +4,7 @@ import { puzzle } from '#content/puzzles/puzzle.ts';
 import { startLabRun } from '#simulation/lab/start-run.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
-import { openShared, readShared } from '#simulation/puzzles/share-link.ts';
+import { openShared, readShared } from '#simulation/puzzles/shared-run.ts';
 import { settingsIn } from '#view/screens/lab/settings-link.ts';
 import { allLinks, newerLinks } from './samples.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { phrasesMeant, presentName, presentPieces } from '#authoring/former-wordings/quotes.ts';
-import { presentSystem } from '#authoring/former-wordings/conditions.ts';
-import { phraseKinds } from '#authoring/former-wordings/rewordings.ts';
+import { phrasesMeant, presentName, presentPieces } from '#authoring/legacy-wordings/quotes.ts';
+import { presentSystem } from '#authoring/legacy-wordings/conditions.ts';
+import { phraseKinds } from '#authoring/legacy-wordings/rewordings.ts';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { backTo, replayAll } from '#simulation/simulator/replay.ts';

@@ -1,9 +1,9 @@
 /** Lists what a course can quote in a position. */
-import type { PhraseKind } from '#authoring/former-wordings/rewordings.ts';
+import type { PhraseKind } from '#authoring/legacy-wordings/rewordings.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { messagePhrase, refusalPhrase } from '#view/figures/play/final-board.ts';
 import { phrasesOn } from '#view/figures/play/marks.ts';
-import { runOfTrace } from '#view/figures/runs/run-of-trace.ts';
+import { runOfTrace } from '#view/figures/runs/trace-to-run.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';

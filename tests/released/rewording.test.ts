@@ -1,6 +1,6 @@
 /** Rewording the course must cost the learners of earlier releases nothing. */
 import { expect, test } from 'vitest';
-import { trapWithId } from '#authoring/earlier-formats/trap-with-id.ts';
+import { trapWithId } from '#authoring/legacy-formats/normalise-trap.ts';
 import type { CheckBank, QuestionPages, TrackIndex } from '#content/compiled.ts';
 import { isAddedSince } from '#study/progress/course/familiarity.ts';
 import { nextStep } from '#study/progress/course/next-step.ts';
@@ -12,7 +12,7 @@ import { PASTED } from '#study/progress/decks/imports.ts';
 import { TRAP_APPLIES, TRAP_RULED_OUT } from '#device/services/design-review/review-fields.ts';
 import { summaryOfReview } from '#device/services/design-review/review-summary.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
-import { createLearner } from '#tests/support/learner.ts';
+import { createLearner } from '#tests/support/scripted-learner.ts';
 import { idsToStart, readReview } from '#tests/support/read-review.ts';
 import { standingFrom } from '#tests/support/standing.ts';
 import { valueOf } from '#tests/support/stores.ts';

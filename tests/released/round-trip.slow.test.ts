@@ -1,7 +1,7 @@
 /** Runs the storage code of the release 4fa14d85 beside today's. */
 import { expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { LARGEST_BACKUP_BYTES } from '#study/progress/log/limits.ts';
+import { LARGEST_BACKUP_BYTES } from '#study/progress/log/log-limits.ts';
 import { newEvents } from '#study/progress/log/log-end.ts';
 import { defaultSettings, type SettingName } from '#study/progress/log/settings.ts';
 import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';

@@ -9,7 +9,7 @@ import type { PromptRow, SectionRow } from '#study/progress/projections/rows.ts'
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { promptOfStep } from '#view/screens/lesson/lesson-answers.ts';
 import { openSection } from '#view/screens/lesson/lesson-opening.ts';
-import { halfToGoOnIn, isOnOnePage, pathOfMovedBlock, withMovedPlace } from '#view/screens/lesson/lesson-places.ts';
+import { halfToGoOnIn, isOnOnePage, pathOfMovedBlock, withMovedPlace } from '#view/screens/lesson/lesson-positions.ts';
 import { unloadedLesson, type Place } from '#view/screens/lesson/lesson-state.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { pinnedFiles } from '#tests/support/pinned-course.ts';

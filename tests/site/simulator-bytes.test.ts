@@ -89,7 +89,7 @@ test('only the lab, the puzzles and the design models load code of the simulator
 
 test('the drills hold the runs of the design models, and load none of the models', () => {
   const site = siteBytes(dist);
-  const drills = site.chunks.find(({ file }) => file.startsWith('assets/drill-of-'))?.file ?? '';
+  const drills = site.chunks.find(({ file }) => file.startsWith('assets/build-drill-'))?.file ?? '';
   const codeOf = (files: readonly string[]) => files.map((file) => readFileSync(join(dist, file), 'utf8')).join();
   // A shared chunk can open other screens later, which is none of the drills' doing.
   const withStaticImports = (chunk: string): readonly string[] => [

@@ -1,7 +1,7 @@
 /** Starts the app in a real browser and loads a learner's log into it, for tools other than the end-to-end tests. */
 import type { LaunchOptions, Page } from '@playwright/test';
 import { ensureChromium } from './chromium.mjs';
-import { makeTapsDeliberate } from './deliberate-taps.ts';
+import { makeTapsDeliberate } from './tap-timing.ts';
 
 /** If the user is root, Chromium runs only without its sandbox. */
 export const browserArguments: readonly string[] = process.getuid?.() === 0 ? ['--no-sandbox'] : [];

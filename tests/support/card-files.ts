@@ -1,8 +1,8 @@
 import { assert } from '#base/assert.ts';
-import { readCards } from '#study/card-files/cards.ts';
+import { readCards } from '#study/card-files/row-cards.ts';
 import { guessColumns, samplesOf } from '#study/card-files/columns.ts';
 import { type MarkdownReading, readMarkdown } from '#study/card-files/markdown/markdown-cards.ts';
-import { readTable } from '#study/card-files/table.ts';
+import { readTable } from '#study/card-files/card-table.ts';
 import { openSource } from '#device/services/cards/import-source.ts';
 import { readTextCards, type TextChoices } from '#device/workers/import/text-cards.ts';
 

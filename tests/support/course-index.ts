@@ -1,6 +1,6 @@
 import type { ConceptPages, Deck, ModuleContent, SearchFile } from '#content/compiled.ts';
 import { indexing, type CourseIndex } from '#study/text-search/course-index.ts';
-import { findablesOf, type Findable } from '#study/text-search/findable.ts';
+import { findablesOf, type Findable } from '#study/text-search/search-documents.ts';
 import { pinnedFiles } from '#tests/support/pinned-course.ts';
 
 export function indexOf(findables: readonly Findable[], synonyms: CourseIndex['synonyms']): CourseIndex {

@@ -3,7 +3,7 @@
  */
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
-import { withQuickDisplay } from './quick-styles.ts';
+import { withQuickDisplay } from './cached-display.ts';
 
 // If another seed finds a failure, we add that case as a test of its own.
 fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: 20_261_122 });

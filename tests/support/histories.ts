@@ -5,7 +5,7 @@
 import * as fc from 'fast-check';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import { clockCorrections, endAfterMerge, isAheadOfClock, newEvents } from '#study/progress/log/log-end.ts';
-import { correctionsIn, inOrder } from '#study/progress/log/order.ts';
+import { correctionsIn, inOrder } from '#study/progress/log/event-order.ts';
 import { replaySubject } from '#study/progress/projections/replay.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { subjectsOf } from '#study/progress/projections/subjects.ts';

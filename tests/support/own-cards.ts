@@ -7,7 +7,7 @@ import { isPresent, textOf, type Texts, textsOf, type WritingRow } from '#study/
 import { applyImport } from '#device/services/cards/card-import.ts';
 import { countCards, withChoices } from '#device/services/cards/import-plan.ts';
 import type { Services } from '#device/services/services.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import { planImport } from '#device/workers/import/plan-import.ts';
 import { valueOf } from './stores.ts';
 

@@ -1,7 +1,7 @@
 /** Questions that engineers have asked in public, each with the pages that answer it. */
 import { readFileSync } from 'node:fs';
 import type { CourseIndex } from '#study/text-search/course-index.ts';
-import type { Findable } from '#study/text-search/findable.ts';
+import type { Findable } from '#study/text-search/search-documents.ts';
 import { searchCourse } from '#study/text-search/rank.ts';
 
 interface PublicQuestion {

@@ -1,5 +1,5 @@
 import type { ForAuthors } from '#study/assessment/item-rules.ts';
-import { forAuthors, type Response } from '#study/assessment/kinds.ts';
+import { forAuthors, type Response } from '#study/assessment/item-kinds.ts';
 import type { AnswerForm } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
 

@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import type { Result } from '#base/result.ts';
-import type { ChangeChannel } from '#device/storage/changes.ts';
+import type { ChangeChannel } from '#device/storage/change-notifier.ts';
 import type { DatabaseDependencies } from '#device/storage/database.ts';
 import { createIndexedDbStore, type IndexedDbOptions } from '#device/storage/indexeddb-store.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Bench, Part } from '#tools/bench/bench-run.ts';
-import { runParts } from '#tools/bench/run-parts.ts';
+import { runParts } from '#tools/bench/run-benchmarks.ts';
 
 const bench: Bench = { root: '', folder: '', patience: { loads: 1, grades: 1, runs: 1, scale: 1 } };
 const result = (what: string) => ({ what, measured: '1 ms', budget: '' });

@@ -12,8 +12,8 @@ import { ensureDist } from '#tests/support/built-site.ts';
 import { hashOf } from '#tests/support/other-commits.ts';
 import { benchBrowser } from './bench-run.ts';
 import { line, type Patience } from './measure.ts';
-import { parts } from './parts.ts';
-import { runParts } from './run-parts.ts';
+import { parts } from './benchmarks.ts';
+import { runParts } from './run-benchmarks.ts';
 
 /** With 13 turns, a build has differed from itself by 7%, so a tenth needs about twice as many to show. */
 const full: Patience = { loads: 25, grades: 30, runs: 3, scale: 1 };

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { type Browser, expect } from '@playwright/test';
 import type { CheckBank } from '#content/compiled.ts';
 import { putTogether } from '#tests/e2e/support/check-taker.ts';
-import { fixDraws } from '#tests/e2e/support/fixed-draw.ts';
-import { storedRows } from '#tests/e2e/support/stored.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 import { openApp } from '#tests/support/browser.ts';
-import { phoneWindow, slowDown } from './slow-down.ts';
+import { phoneWindow, slowDown } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
 import type { Site } from './versions.ts';
 

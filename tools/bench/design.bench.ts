@@ -4,13 +4,13 @@ import { siteBytes } from '#build/site-bytes.ts';
 import { answersFor } from '#simulation/design/answers.ts';
 import type { DesignModel, SettingValues, SetUp } from '#simulation/design/model.ts';
 import type { DesignRequest } from '#simulation/design/replies.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
-import { models } from '#tests/simulation/design/set-ups.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
+import { models } from '#tests/simulation/design/configs.ts';
 import { dist } from '#tests/support/built-site.ts';
 import { type Bench, inChromium } from './bench-run.ts';
 import { counted, type Measured, median, milliseconds } from './measure.ts';
-import { processorMsOf } from './processor-time.ts';
-import { SLOWER } from './slow-down.ts';
+import { processorMsOf } from './cpu-time.ts';
+import { SLOWER } from './throttle.ts';
 
 const RANDOM_SET_UPS_PER_RUN = 4;
 

@@ -6,10 +6,10 @@ import { openApp } from '#tests/support/browser.ts';
 import { dist } from '#tests/support/built-site.ts';
 import { largeSheet } from '#tests/support/card-files.ts';
 import type { Bench } from './bench-run.ts';
-import { bulkRows } from './bulk-work.ts';
+import { bulkRows } from './bulk-write.ts';
 import { counted, type Measured, median, milliseconds } from './measure.ts';
-import { processorMsOf } from './processor-time.ts';
-import { SLOWER } from './slow-down.ts';
+import { processorMsOf } from './cpu-time.ts';
+import { SLOWER } from './throttle.ts';
 import { OWN_CARDS, yearLearner } from './year-learner.ts';
 
 export function benchImport(bench: Bench): AsyncIterable<Measured> {

@@ -3,7 +3,7 @@ import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
 import { type Bench, benchBrowser, hosted } from './bench-run.ts';
 import type { Measured } from './measure.ts';
 import { deviceWith, returningLearner } from './returning-learner.ts';
-import { slowDown } from './slow-down.ts';
+import { slowDown } from './throttle.ts';
 import { comparedTapRows, inTurns, tapRow } from './turns.ts';
 import { sitesOf } from './versions.ts';
 

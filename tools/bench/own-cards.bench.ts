@@ -3,7 +3,7 @@ import { dist } from '#tests/support/built-site.ts';
 import { type Bench, inChromium } from './bench-run.ts';
 import type { Measured } from './measure.ts';
 import { deviceWith } from './returning-learner.ts';
-import { slowDown } from './slow-down.ts';
+import { slowDown } from './throttle.ts';
 import { tapRow } from './turns.ts';
 import { yearLearner } from './year-learner.ts';
 

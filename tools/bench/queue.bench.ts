@@ -1,6 +1,6 @@
 import { randomFrom } from '#base/random.ts';
-import { type Candidates, fillSlots } from '#study/planner/limit.ts';
-import { mixedGroups } from '#study/planner/order.ts';
+import { type Candidates, fillSlots } from '#study/planner/time-budget.ts';
+import { mixedGroups } from '#study/planner/queue-order.ts';
 import type { Bench } from './bench-run.ts';
 import { counted, type Measured, median, milliseconds } from './measure.ts';
 

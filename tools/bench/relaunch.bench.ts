@@ -8,7 +8,7 @@ import { type Bench, benchBrowser, hosted } from './bench-run.ts';
 import { type DailyStart, timeDailyStart } from './daily-start.ts';
 import type { Measured } from './measure.ts';
 import { returningLearner } from './returning-learner.ts';
-import { phoneWindow, slowDown } from './slow-down.ts';
+import { phoneWindow, slowDown } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
 import { comparedRows, inTurns } from './turns.ts';
 import { type Site, sitesOf } from './versions.ts';

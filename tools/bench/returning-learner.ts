@@ -1,9 +1,9 @@
 import type { Browser, Page } from '@playwright/test';
 import { contentFromDisk } from '#build/content-from-disk.ts';
 import { systemClock } from '#device/services/device/clock.ts';
-import { createLearner } from '#tests/support/learner.ts';
+import { createLearner } from '#tests/support/scripted-learner.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { phoneWindow } from './slow-down.ts';
+import { phoneWindow } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
 
 /** The backup of a learner who has read the first module, has reviewed on four days, and has many cards due today. */

@@ -1,6 +1,6 @@
 /** Measures how reading, showing and exporting grow with a text, for the shapes that have once been too slow. */
 import { htmlSide } from '#study/card-files/sides.ts';
-import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
 import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { markdownNodes } from '#content/own-cards/markdown-nodes.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';

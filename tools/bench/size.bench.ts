@@ -8,7 +8,7 @@ import { type Bench, inChromium } from './bench-run.ts';
 import { timeDailyStart } from './daily-start.ts';
 import type { Measured } from './measure.ts';
 import { deviceWith, returningLearner } from './returning-learner.ts';
-import { slowDown } from './slow-down.ts';
+import { slowDown } from './throttle.ts';
 import { comparedRows, inTurns } from './turns.ts';
 import { yearLearner } from './year-learner.ts';
 

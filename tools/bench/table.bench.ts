@@ -3,7 +3,7 @@ import { startRound } from '#tests/e2e/support/puzzle-player.ts';
 import { openApp } from '#tests/support/browser.ts';
 import { type Bench, benchBrowser, hosted } from './bench-run.ts';
 import type { Measured } from './measure.ts';
-import { phoneWindow, slowDown } from './slow-down.ts';
+import { phoneWindow, slowDown } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
 import { comparedTapRows, inTurns } from './turns.ts';
 import { sitesOf } from './versions.ts';

@@ -8,7 +8,7 @@ import { type Bench, hosted, inChromium } from './bench-run.ts';
 import { sharedBank, timeAnswers } from './check-answers.ts';
 import type { Measured } from './measure.ts';
 import { deviceWith, returningLearner } from './returning-learner.ts';
-import { phoneWindow, slowDown } from './slow-down.ts';
+import { phoneWindow, slowDown } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
 import { comparedTapRows, inTurns, tapRow } from './turns.ts';
 import { sitesOf, THIS_VERSION } from './versions.ts';

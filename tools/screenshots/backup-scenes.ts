@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import { writeBackup } from '#device/storage/backup-text.ts';
-import type { Learner } from '#tests/support/learner.ts';
+import type { Learner } from '#tests/support/scripted-learner.ts';
 import { appStarted, logCopied } from '#tests/support/browser.ts';
 import { refuseSharing } from '#tests/e2e/support/sharing.ts';
 import { asUsual, press, type Scene } from './scene.ts';

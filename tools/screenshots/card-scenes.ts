@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { ankiPackage } from '#tests/support/anki-packages.ts';
 import { checksumOf } from '#base/checksum.ts';
 import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
-import type { Learner } from '#tests/support/learner.ts';
+import type { Learner } from '#tests/support/scripted-learner.ts';
 import { asUsual, press, type Scene } from './scene.ts';
 
 const ownTexts = [

@@ -11,7 +11,7 @@ import { launchOptions } from '#tests/support/browser.ts';
 import { dist, ensureDist } from '#tests/support/built-site.ts';
 import { album } from './album.ts';
 import { chosenScenes, scenes } from './all-scenes.ts';
-import { forms, showAs } from './forms.ts';
+import { forms, showAs } from './display-variants.ts';
 import { publish } from './publish.ts';
 import type { Scene } from './scene.ts';
 import { inScene, type Studio } from './studio.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { courseFolder } from '#authoring/course-folder.ts';
 import type { Page } from '@playwright/test';
 import { action, waitingMessages } from '#tests/e2e/support/board.ts';
-import { forms, showAs } from './forms.ts';
+import { forms, showAs } from './display-variants.ts';
 import { palettePng } from './palette-png.ts';
 import type { Scene } from './scene.ts';
 import { inScene, type Studio } from './studio.ts';

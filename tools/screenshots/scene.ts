@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { CheckBank, ModuleContent } from '#content/compiled.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
-import type { Learner } from '#tests/support/learner.ts';
+import type { Learner } from '#tests/support/scripted-learner.ts';
 
 export interface Course {
   readonly content: ContentService;

@@ -1,6 +1,6 @@
 import { drawCheck } from '#study/assessment/check-draw.ts';
 import { contentFromDisk } from '#build/content-from-disk.ts';
-import { createLearner, type Learner } from '#tests/support/learner.ts';
+import { createLearner, type Learner } from '#tests/support/scripted-learner.ts';
 import type { Course, Scene } from './scene.ts';
 
 /** Half past nine on a Wednesday morning in Berlin. */

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { codeOf } from '#device/services/sync/pairing-code.ts';
+import { codeOf } from '#device/services/sync/sync-code.ts';
 import type { SyncStatus } from '#device/services/sync/sync-service.ts';
 import { appStarted } from '#tests/support/browser.ts';
 import { asUsual, press, type Scene } from './scene.ts';

@@ -3,7 +3,7 @@ import { fundamentalsBlocks } from './module-5-1.ts';
 import { clientBlocks } from './module-5-2-clients.ts';
 import { operatorBlocks } from './module-5-2-operators.ts';
 import { conflictBlocks } from './module-5-3-conflicts.ts';
-import { copyBlocks } from './module-5-3-copies.ts';
+import { copyBlocks } from './module-5-3-replicas.ts';
 
 /** Lets each script begin with the shell functions of a file in this folder. */
 const using = (file: string, runs: readonly BlockRun[]): readonly BlockRun[] =>

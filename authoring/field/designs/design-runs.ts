@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { RecordedRun } from '#content/figures/record.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
 import type { Recorder, Runs } from '../recorder.ts';
 import type { DesignAdapter, DesignCase, Observation } from './adapter.ts';
 import { faultsInReplay, namedSettings, predictionFor } from './prediction.ts';

@@ -1,12 +1,12 @@
 /** Plays the moves of the etcd model on real members. Elections are left to them. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { Move } from '#simulation/design/models/etcd/moves.ts';
 import type { Config } from '#simulation/design/models/etcd/settings.ts';
 import { memberName } from '#simulation/design/models/etcd/state.ts';
 import type { EtcdCluster } from '../etcd.ts';
-import { openLink } from '../link.ts';
+import { openLink } from '../proxy-link.ts';
 import type { Answer, Recorder } from '../recorder.ts';
 import type { LiveCluster, Observation } from './adapter.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Config } from '#simulation/design/models/postgresql/settings.ts';
 import { asPostgres, findPostgresFolder, type Database, type PostgreSql } from '../postgresql.ts';
 import { waitFor, type Recorder } from '../recorder.ts';
-import { MEMBERS, startStore } from './patroni-store.ts';
+import { MEMBERS, startStore } from './patroni-etcd.ts';
 import { databasesFor, type ReplicatedServers } from './postgresql-servers.ts';
 
 const PATIENCE = { timeoutMs: 120_000, everyMs: 500 };

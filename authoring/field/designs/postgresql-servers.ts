@@ -1,6 +1,6 @@
 /** The servers A, B, C … of a PostgreSQL set-up, and the faults that differ with who runs them. */
 import { nameOf, type Config } from '#simulation/design/models/postgresql/settings.ts';
-import { openLink, type Link } from '../link.ts';
+import { openLink, type Link } from '../proxy-link.ts';
 import { asPostgres, newDatabase, type Database, type PostgreSql } from '../postgresql.ts';
 import { waitFor, type Recorder } from '../recorder.ts';
 

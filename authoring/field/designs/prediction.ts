@@ -1,7 +1,7 @@
 /** What a design model says about a case, and about the moves that were played earlier. */
 import { answersFor, type Finding } from '#simulation/design/answers.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
-import { checkedSettings } from '#simulation/design/settings.ts';
+import { checkedSettings } from '#simulation/design/model-settings.ts';
 import { createStateGraph } from '#simulation/design/state-graph.ts';
 import type { DesignCase } from './adapter.ts';
 

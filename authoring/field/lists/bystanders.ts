@@ -6,7 +6,7 @@ import { createServer, type Server } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { findPostgresFolder } from '../postgresql.ts';
-import { asReader, newFolder } from './reader.ts';
+import { asReader, newFolder } from './terminal.ts';
 
 export interface Ports {
   readonly etcd: number;

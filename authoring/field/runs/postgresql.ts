@@ -1,4 +1,4 @@
-import type { Link } from '../link.ts';
+import type { Link } from '../proxy-link.ts';
 import { PostgreSql } from '../postgresql.ts';
 import type { Recorder, Runs } from '../recorder.ts';
 

@@ -1,4 +1,4 @@
-import { openLink } from '../link.ts';
+import { openLink } from '../proxy-link.ts';
 import { waitFor, type Recorder, type Runs } from '../recorder.ts';
 import { hasCopied, moveClock, startRedis, type RedisServer } from '../redis.ts';
 

@@ -57,7 +57,7 @@ const runEvent = z.discriminatedUnion('kind', [
 
 /**
  * A run as the timeline draws it. The build makes its nodes and events of a `simulation`, or of the lanes and
- * events that an author writes (`authoring/parse/written-runs.ts`). Courses for earlier releases have them as they are here.
+ * events that an author writes (`authoring/parse/authored-runs.ts`). Courses for earlier releases have them as they are here.
  */
 export const run = z
   .strictObject({

@@ -1,6 +1,6 @@
 /** A section as the app gets it, which is always a row of steps. The build makes one of each screen of a text. */
 import type { Drawing } from '#content/figures/drawing.ts';
-import { blockOfStep, blocksOfScreen } from './minutes.ts';
+import { blockOfStep, blocksOfScreen } from './blocks.ts';
 import type { Block, Section, SectionScreen } from './section.ts';
 import { stepNamed } from './step-answers.ts';
 import type { Step } from './step.ts';

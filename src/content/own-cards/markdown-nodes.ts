@@ -4,7 +4,7 @@
  */
 import type { Token } from 'markdown-it';
 import { imageIdOf } from './card-images.ts';
-import { type MarkedGaps, markGaps } from './markdown-gaps.ts';
+import { type MarkedGaps, markGaps } from './markdown-clozes.ts';
 import { parseInline, tokensOf } from './markdown-parser.ts';
 import type { WordRun } from './own-card-sides.ts';
 

@@ -2,7 +2,7 @@
 import type { Grid, Item } from './item.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
 import { huesOfTerms } from '#content/figures/term-hues.ts';
-import { factsAndQuestion } from './question-words.ts';
+import { factsAndQuestion } from './question-text.ts';
 
 export function laidOut({ grid, solution, ...item }: Item, boundary: RegExp): Item {
   const isOneParagraph = item.text === undefined && item.picture === undefined && item.kind !== 'cloze';

@@ -3,7 +3,7 @@
  * a learner has done.
  */
 import { countRequest, prepareHandover, takeOver } from './handover.ts';
-import { completeFiles, hasAllFiles, installFiles, isListed, keptFile, tidyFiles } from './kept-files.ts';
+import { completeFiles, hasAllFiles, installFiles, isListed, keptFile, tidyFiles } from './file-cache.ts';
 import { namesThisVersion } from './page-version.ts';
 import { answerAboutReceivedFile } from './received-file.ts';
 

@@ -1,6 +1,6 @@
 /** Turns a file that a learner has chosen into text. A file that cannot be a backup is refused before it is read. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { LARGEST_BACKUP_BYTES, type TooManyEvents } from '#study/progress/log/limits.ts';
+import { LARGEST_BACKUP_BYTES, type TooManyEvents } from '#study/progress/log/log-limits.ts';
 
 /** Why a file cannot be read at all. */
 export type BackupFileError =

@@ -1,7 +1,7 @@
 /** The first line of a backup. It describes the file, and holds a checksum of every other line. */
 import { checksumOf } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import { MOST_EVENTS } from '#study/progress/log/limits.ts';
+import { MOST_EVENTS } from '#study/progress/log/log-limits.ts';
 import type { BackupFileError } from './backup-file.ts';
 
 const FORMAT = 'quorum-backup';

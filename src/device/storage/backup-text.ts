@@ -6,7 +6,7 @@
 import { checksumOf } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { LONGEST_EVENT_CHARACTERS } from '#study/progress/log/limits.ts';
+import { LONGEST_EVENT_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import type { BackupFileError } from './backup-file.ts';
 import { parseJson, readHeader, writeHeader, type Description } from './backup-header.ts';
 

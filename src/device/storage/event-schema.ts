@@ -3,7 +3,7 @@
  * event is passed on as it was read, and not as zod parsed it, so that fields which a newer version added are kept.
  */
 import * as z from 'zod/mini';
-import type { Response } from '#study/assessment/kinds.ts';
+import type { Response } from '#study/assessment/item-kinds.ts';
 import type { AnswerForms } from '#study/assessment/response.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { EventKind, EventOf, LogEvent } from '#study/progress/log/event.ts';
@@ -12,14 +12,14 @@ import {
   LARGEST_SEQ,
   LONGEST_EVENT_CHARACTERS,
   LONGEST_NAME_CHARACTERS,
-} from '#study/progress/log/limits.ts';
-import { latestTick, parseEventId } from '#study/progress/log/order.ts';
+} from '#study/progress/log/log-limits.ts';
+import { latestTick, parseEventId } from '#study/progress/log/event-order.ts';
 import { isKnown } from '#study/progress/projections/subjects.ts';
 import { MOST_EDITS } from '#study/progress/writing/writing-edits.ts';
 import { writingKinds } from '#study/progress/writing/writing.ts';
 import { LONGEST_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { damageWords, NO_PROGRESS, wordsOfIssues } from './damage-words.ts';
+import { damageWords, NO_PROGRESS, wordsOfIssues } from './describe-invalid-event.ts';
 
 /** The latest time that a `Date` can hold, 275760-09-13. */
 const LAST_MS = 8.64e15;

@@ -14,7 +14,7 @@ import {
 } from '@zip.js/zip.js/lib/zip-core-native.js';
 import { failed, ok, type Result } from '#base/result.ts';
 import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
-import { LARGEST_BACKUP_BYTES } from '#study/progress/log/limits.ts';
+import { LARGEST_BACKUP_BYTES } from '#study/progress/log/log-limits.ts';
 import { type CardImage, imageFileName, imageOf } from './image-file.ts';
 import type { ImageSizes } from './image-store.ts';
 

@@ -7,7 +7,7 @@ import { ok } from '#base/result.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
 import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { createChangeNotifier, type ChangeChannel } from './changes.ts';
+import { createChangeNotifier, type ChangeChannel } from './change-notifier.ts';
 import { shareConnection } from './connection.ts';
 import type { DatabaseDependencies } from './database.ts';
 import type { Connection, StoredRow } from './schema.ts';
@@ -70,14 +70,14 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
       const isLarge = onProgress && options.channel && bodies.length > MOST_EVENTS_ON_PAGE;
       const written = isLarge && (await options.appendInWorker?.(bodies, time, token, onProgress));
       if (written) return written;
-      const { append } = await import('./appending.ts');
+      const { append } = await import('./append-events.ts');
       const appended = await run((connection) => append(connection, bodies, time, token, onProgress));
       if (!appended.ok) return appended;
       changes.announce(appended.value.kinds);
       return ok(appended.value.events);
     },
     merge: async (events, onProgress) => {
-      const { merge } = await import('./merging.ts');
+      const { merge } = await import('./merge-events.ts');
       const merged = await run((connection) => merge(connection, events, { newToken: options.newToken, onProgress }));
       if (!merged.ok) return merged;
       changes.announce(merged.value.kinds);
@@ -98,7 +98,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
       return run(async (connection) => ok(await cardHistories(connection, cards)));
     },
     takeBack: async (addedIds) => {
-      const { takeBack } = await import('./taking-back.ts');
+      const { takeBack } = await import('./undo-merge.ts');
       const taken = await run(async (connection) => ok(await takeBack(connection, addedIds)));
       if (taken.ok) changes.announce(allSubjectKinds);
       return taken;
@@ -106,7 +106,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     events: () =>
       readLog(async (connection) => {
         const [{ inOrder }, batches] = await Promise.all([
-          import('#study/progress/log/order.ts'),
+          import('#study/progress/log/event-order.ts'),
           connection.getAll('log'),
         ]);
         return inOrder(eventsIn(batches));
@@ -118,7 +118,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
         return { events: head.events, device: head.device };
       }),
     deleteEverything: async () => {
-      const { deleteEverything } = await import('./deleting.ts');
+      const { deleteEverything } = await import('./delete-everything.ts');
       const deleted = await run(async (connection) => ok(await deleteEverything(connection, options.newToken)));
       if (deleted.ok) changes.announce(allSubjectKinds);
       return deleted;

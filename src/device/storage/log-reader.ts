@@ -1,7 +1,7 @@
 /** Lets a worker read the log without the code that writes, upgrades or rebuilds it. */
 import { openDB } from 'idb';
 import { failed, ok } from '#base/result.ts';
-import { inOrder } from '#study/progress/log/order.ts';
+import { inOrder } from '#study/progress/log/event-order.ts';
 import { storageErrorOf } from './errors.ts';
 import { eventsIn } from './log-batches.ts';
 import type { ProgressStore } from './progress-store.ts';

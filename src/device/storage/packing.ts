@@ -3,8 +3,8 @@
  * has.
  */
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { FURTHEST_OFFSET_MINUTES } from '#study/progress/log/limits.ts';
-import { compareText, type Correction, correctionsIn } from '#study/progress/log/order.ts';
+import { FURTHEST_OFFSET_MINUTES } from '#study/progress/log/log-limits.ts';
+import { compareText, type Correction, correctionsIn } from '#study/progress/log/event-order.ts';
 import type { Subject } from '#study/progress/projections/rows.ts';
 import { isKnown, partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
 import { dayStartMs } from '#study/scheduling/study-day.ts';

@@ -4,7 +4,7 @@
  */
 import type { Result } from '#base/result.ts';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import type { TooManyEvents } from '#study/progress/log/limits.ts';
+import type { TooManyEvents } from '#study/progress/log/log-limits.ts';
 import type { LogConflict } from '#study/progress/log/merge.ts';
 import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';

@@ -4,7 +4,7 @@
  */
 import { assert } from '#base/assert.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { correctionsIn, tickAfter } from '#study/progress/log/order.ts';
+import { correctionsIn, tickAfter } from '#study/progress/log/event-order.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
 import { type Replayed, replayInSlices } from '#study/progress/projections/replay.ts';
 import type { Subject } from '#study/progress/projections/rows.ts';
@@ -13,7 +13,7 @@ import type { DatabaseDependencies } from './database.ts';
 import type { Connection, StoredRow } from './schema.ts';
 import type { LogBatch } from './log-batches.ts';
 import { packBatch } from './packing.ts';
-import { storedRow } from './projecting.ts';
+import { storedRow } from './update-rows.ts';
 import { requestEach, inWriteTransaction } from './transaction.ts';
 
 /** Replays a log in a worker. Resolves with `null` if that is not possible. */

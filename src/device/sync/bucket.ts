@@ -3,9 +3,9 @@ import { AwsV4Signer } from 'aws4fetch';
 import { failed, ok } from '#base/result.ts';
 import type { Bytes } from './base64.ts';
 import { elementIn, type SyncNetwork, type Reply, sendRequest, textIn } from './http.ts';
-import { MOST_FILES } from './limits.ts';
+import { MOST_FILES } from './sync-limits.ts';
 import { addressOf, type RemoteAccess } from './pairing.ts';
-import { causeOfRefusal } from './refusals.ts';
+import { causeOfRefusal } from './error-responses.ts';
 import { type RemoteResult, FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
 
 type Bucket = Extract<RemoteAccess, { kind: 's3' }>;

@@ -3,11 +3,11 @@ import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { validateEvent } from '#device/storage/event-schema.ts';
 import { parseFileName } from './file-names.ts';
-import { CHARACTERS_PER_MERGE, LARGEST_DOWNLOAD_BYTES, OPEN_FILE_CHARACTERS } from './limits.ts';
-import { readAndOpen } from './read-and-open.ts';
+import { CHARACTERS_PER_MERGE, LARGEST_DOWNLOAD_BYTES, OPEN_FILE_CHARACTERS } from './sync-limits.ts';
+import { readAndOpen } from './download-and-unseal.ts';
 import type { RemoteResult, RemoteFile } from './remote.ts';
 import { unseal } from './sealing.ts';
-import { idsIn, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-parts.ts';
+import { idsIn, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-types.ts';
 
 /** A year of daily use leaves about a hundred files, and a new device should not wait for each of them in turn. */
 const DOWNLOADS_AT_ONCE = 8;

@@ -1,7 +1,7 @@
 /** Sends a request to the learner's storage. This is the only place in the app that contacts another host. */
 import { failed, ok } from '#base/result.ts';
 import type { Bytes } from './base64.ts';
-import { LARGEST_RESPONSE_BYTES } from './limits.ts';
+import { LARGEST_RESPONSE_BYTES } from './sync-limits.ts';
 import { isPrivateChannel } from './pairing.ts';
 import { readAtMost } from './read-at-most.ts';
 import type { RemoteResult } from './remote.ts';

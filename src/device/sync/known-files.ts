@@ -4,7 +4,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { storageErrorOf } from '#device/storage/errors.ts';
 import { withoutFrozenLocks } from '#device/storage/frozen-page.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import { idsIn, type KnownFile, type KnownFiles } from './sync-parts.ts';
+import { idsIn, type KnownFile, type KnownFiles } from './sync-types.ts';
 
 interface Schema extends DBSchema {
   files: { key: string; value: KnownFile };

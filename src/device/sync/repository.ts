@@ -6,9 +6,9 @@ import * as z from 'zod/mini';
 import { failed, ok } from '#base/result.ts';
 import { fromBase64, toBase64 } from './base64.ts';
 import { type Outgoing, jsonIn, type SyncNetwork, sendRequest } from './http.ts';
-import { MOST_FILES } from './limits.ts';
+import { MOST_FILES } from './sync-limits.ts';
 import { addressOf, type RemoteAccess } from './pairing.ts';
-import { causeOfRefusal } from './refusals.ts';
+import { causeOfRefusal } from './error-responses.ts';
 import { type RemoteResult, FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
 
 const about = z.object({ private: z.boolean(), default_branch: z.string(), empty: z.optional(z.boolean()) });

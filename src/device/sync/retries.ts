@@ -1,5 +1,5 @@
 import type { Result } from '#base/result.ts';
-import type { SyncError, SyncParts } from './sync-parts.ts';
+import type { SyncError, SyncParts } from './sync-types.ts';
 
 /** Two devices that write at the same moment collide in a repository, so the pauses vary at random around these. */
 const PAUSES_MS = [500, 1500, 4000];

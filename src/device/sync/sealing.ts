@@ -2,7 +2,7 @@
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import { type Bytes, fromBase64 } from './base64.ts';
-import { LARGEST_TEXT_BYTES } from './limits.ts';
+import { LARGEST_TEXT_BYTES } from './sync-limits.ts';
 import { readAtMost } from './read-at-most.ts';
 
 const MAGIC = 'QSYN';

@@ -7,11 +7,11 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { imagesNamedBy } from '#study/progress/decks/images-in-use.ts';
 import { isPresent } from '#study/progress/writing/writing.ts';
 import { isBundleOf, openBundle } from './bundles.ts';
-import { beginTransfer, type ImageSync, imagesInStorage, noteBundle } from './image-sync.ts';
-import { LARGEST_DOWNLOAD_BYTES } from './limits.ts';
-import { readAndOpen } from './read-and-open.ts';
+import { beginTransfer, type ImageSync, imagesInStorage, noteBundle } from './image-sync-state.ts';
+import { LARGEST_DOWNLOAD_BYTES } from './sync-limits.ts';
+import { readAndOpen } from './download-and-unseal.ts';
 import type { RemoteFile } from './remote.ts';
-import { idsIn, type ImageReport, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-parts.ts';
+import { idsIn, type ImageReport, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-types.ts';
 import { uploadImages } from './upload-images.ts';
 import { limitHolds, REFUSED_NOTE, wasRefused } from './upload-limit.ts';
 

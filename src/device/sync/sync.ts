@@ -9,7 +9,7 @@ import { download } from './download.ts';
 import { keyedFiles } from './file-names.ts';
 import { withRetries } from './retries.ts';
 import { syncImages } from './sync-images.ts';
-import { idsIn, type KnownFile, onDevice, type SyncError, type SyncParts, type SyncReport } from './sync-parts.ts';
+import { idsIn, type KnownFile, onDevice, type SyncError, type SyncParts, type SyncReport } from './sync-types.ts';
 import { upload } from './upload.ts';
 
 export interface SyncOptions {

@@ -1,10 +1,10 @@
 import { ok } from '#base/result.ts';
-import { createChangeNotifier } from '#device/storage/changes.ts';
+import { createChangeNotifier } from '#device/storage/change-notifier.ts';
 import { shareConnection } from '#device/storage/connection.ts';
 import { findEvents } from '#device/storage/find-events.ts';
 import { createIndexedDbStore, type IndexedDbOptions } from '#device/storage/indexeddb-store.ts';
 import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
-import type { SyncedLog } from './sync-parts.ts';
+import type { SyncedLog } from './sync-types.ts';
 
 /** Up to this many events are merged in one transaction, which usually does not have to read the log. */
 const MOST_MERGED_AT_ONCE = 500;
@@ -30,7 +30,7 @@ export function openSyncedLog(options: IndexedDbOptions): SyncedLog & { readonly
     merge: async (events, onProgress) => {
       // Steps keep a review going, but write most rows several times, so a device without cards does without them.
       if (events.length <= MOST_MERGED_AT_ONCE || !(await hasCards())) return store.merge(events, onProgress);
-      const { mergeInSteps } = await import('#device/storage/merging-in-steps.ts');
+      const { mergeInSteps } = await import('#device/storage/merge-in-steps.ts');
       const merged = await run((connection) => mergeInSteps(connection, events, { ...options, onProgress }));
       // The pages hear of it only now, because they would otherwise read their rows again after every step.
       changes.announce(allSubjectKinds);

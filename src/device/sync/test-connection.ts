@@ -3,7 +3,7 @@ import { fileName, keyedFiles } from './file-names.ts';
 import type { RemoteAccess } from './pairing.ts';
 import { withRetries } from './retries.ts';
 import { seal } from './sealing.ts';
-import { onDevice, type SyncError, type SyncParts } from './sync-parts.ts';
+import { onDevice, type SyncError, type SyncParts } from './sync-types.ts';
 
 export interface Tested {
   /** The access as the server has corrected it, if it can do that. */

@@ -3,10 +3,10 @@ import { failed, ok, type Result } from '#base/result.ts';
 import type { CardImage } from '#device/storage/image-file.ts';
 import type { Bytes } from './base64.ts';
 import { bundleBytes, newBundleName, sealBundle } from './bundles.ts';
-import { beginTransfer, type ImageSync, noteBundle } from './image-sync.ts';
-import { LARGEST_DOWNLOAD_BYTES, MOST_FILES, OPEN_BUNDLE_BYTES } from './limits.ts';
+import { beginTransfer, type ImageSync, noteBundle } from './image-sync-state.ts';
+import { LARGEST_DOWNLOAD_BYTES, MOST_FILES, OPEN_BUNDLE_BYTES } from './sync-limits.ts';
 import type { Remote, RemoteResult } from './remote.ts';
-import { idsIn, type KnownFile, onDevice, type SyncError, type TooLargeImage } from './sync-parts.ts';
+import { idsIn, type KnownFile, onDevice, type SyncError, type TooLargeImage } from './sync-types.ts';
 import { REFUSED_NOTE } from './upload-limit.ts';
 
 type Outcome<Value> = Promise<Result<Value, SyncError>>;

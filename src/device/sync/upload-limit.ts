@@ -2,7 +2,7 @@
  * What a device remembers about the storage's limit on uploads. A bad connection can look like such a limit, and a real
  * one can be raised, so it holds only once two syncs have met it, and then only for a day.
  */
-import type { KnownFile } from './sync-parts.ts';
+import type { KnownFile } from './sync-types.ts';
 
 /** Among the known bundles, this note has the size of the last refused bundle as its version. */
 export const REFUSED_NOTE = 'refused';

@@ -2,9 +2,9 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { fileName, parseFileName } from './file-names.ts';
-import { FULL_FILE_CHARACTERS, OPEN_FILE_CHARACTERS } from './limits.ts';
+import { FULL_FILE_CHARACTERS, OPEN_FILE_CHARACTERS } from './sync-limits.ts';
 import { seal } from './sealing.ts';
-import { idsIn, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-parts.ts';
+import { idsIn, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-types.ts';
 
 interface Uploaded {
   readonly files: readonly KnownFile[];

@@ -4,8 +4,8 @@
  */
 import { logReader } from '#device/storage/log-reader.ts';
 import type { ReadMedium } from '#device/storage/named-images.ts';
-import { type PreviewPart, sendInParts } from './import/preview-parts.ts';
-import type { Previewed } from './import/preview.ts';
+import { type PreviewPart, sendInParts } from './import/preview-chunks.ts';
+import type { Previewed } from './import/cards-preview.ts';
 import type { TextError } from './import/text-cards.ts';
 import { previewText, type TextRequest } from './import/text-preview.ts';
 

@@ -8,7 +8,7 @@ import type { Instant } from '#study/scheduling/study-day.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
-import { restoreBackup, type RestoreError, type RestoreReport } from '#device/storage/restoring.ts';
+import { restoreBackup, type RestoreError, type RestoreReport } from '#device/storage/restore-backup.ts';
 
 /** The names of the database, and of the channel between tabs. */
 export interface LogNames {

@@ -8,10 +8,10 @@ import type { CardImage } from '#device/storage/image-file.ts';
 import { type ImageError, openImageStore } from '#device/storage/image-store.ts';
 import { logReader } from '#device/storage/log-reader.ts';
 import { imageNamed, imagesNamed, type NamedImage } from '#device/storage/named-images.ts';
-import { type PreviewPart, sendInParts } from './import/preview-parts.ts';
-import { type Planning, previewCards, type Previewed } from './import/preview.ts';
+import { type PreviewPart, sendInParts } from './import/preview-chunks.ts';
+import { type Planning, previewCards, type Previewed } from './import/cards-preview.ts';
 import { openArchive, type PackageError } from './package/archive.ts';
-import { loadSqlite } from './package/database.ts';
+import { loadSqlite } from './package/anki-database.ts';
 import { type PackageReading, readPackage, reasonOf } from './package/read-package.ts';
 
 interface PreviewRequest {

@@ -5,7 +5,7 @@
 import type { Example } from '#simulation/protocols/kit/catalog-entry.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import { answerOf, type SettledAnswer } from '#simulation/protocols/kit/search-answer.ts';
-import { withShownFaults } from '#simulation/protocols/kit/shown-faults.ts';
+import { withShownFaults } from '#simulation/protocols/kit/allow-scripted-faults.ts';
 import { exampleOf, variationErrorText, type Variation } from '#simulation/protocols/kit/variation.ts';
 import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';

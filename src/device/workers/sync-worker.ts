@@ -10,7 +10,7 @@ import { openKnownFiles } from '#device/sync/known-files.ts';
 import { openRemote } from '#device/sync/open-remote.ts';
 import { addressOf, type Pairing } from '#device/sync/pairing.ts';
 import { importKey } from '#device/sync/sealing.ts';
-import type { SyncError, SyncProgress, SyncReport } from '#device/sync/sync-parts.ts';
+import type { SyncError, SyncProgress, SyncReport } from '#device/sync/sync-types.ts';
 import { sync, type SyncOptions } from '#device/sync/sync.ts';
 import { openSyncedLog } from '#device/sync/synced-log.ts';
 import { testConnection, type Tested } from '#device/sync/test-connection.ts';

@@ -3,7 +3,7 @@
  * invents or ranks a change, never changes how a team operates, and leaves out whatever makes it easier to lose data.
  */
 import { answersFor, answerWithin, pairsOnlyIn, singleFaults, type DesignAnswer, type FindingId } from './answers.ts';
-import { settingsAfter, type ChangeRule } from './changes.ts';
+import { settingsAfter, type ChangeRule } from './change-rules.ts';
 import { criticalServers } from './critical-servers.ts';
 import { createHarmFinder, type HarmFinder, type Scope } from './harm-finder.ts';
 import type { AnyHarmSearch, DesignModel, SettingValues, SetUp } from './model.ts';

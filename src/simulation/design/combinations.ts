@@ -4,7 +4,7 @@
  */
 import { createEffectFinder, type Alternative, type EffectFinder } from './alternatives.ts';
 import { isSameFinding, type DesignAnswer, type FindingId } from './answers.ts';
-import { changedSettings, settingsAfter, type ChangeRule } from './changes.ts';
+import { changedSettings, settingsAfter, type ChangeRule } from './change-rules.ts';
 import type { DesignModel, SettingValues, SetUp } from './model.ts';
 import { countOf, isRemote, openFindings } from './risks.ts';
 

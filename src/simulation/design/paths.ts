@@ -1,7 +1,7 @@
 /** The addresses of a set-up and of its runs, without the base path. */
 import type { DesignAnswer, Finding, FindingId } from './answers.ts';
 import type { DesignModel, SetUp } from './model.ts';
-import { setUpFragment } from './set-up-link.ts';
+import { setUpFragment } from './config-link.ts';
 
 /** Names one run of a set-up. */
 export interface FindingName extends FindingId {

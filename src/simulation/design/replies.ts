@@ -3,7 +3,7 @@ import { assert } from '#base/assert.ts';
 import { alternativesFor, type Alternative } from './alternatives.ts';
 import { answersFor, type DesignAnswers } from './answers.ts';
 import { designModels } from './catalog.ts';
-import type { ChangeRule } from './changes.ts';
+import type { ChangeRule } from './change-rules.ts';
 import { combinationsFor, type Combinations } from './combinations.ts';
 import type { SetUp } from './model.ts';
 

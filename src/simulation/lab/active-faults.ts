@@ -4,8 +4,8 @@ import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import { healing, nodesCutOff, reconnecting, splitsAmong } from './cut-links.ts';
-import type { LabSetUp } from './lab-set-up.ts';
-import type { Past } from './settings.ts';
+import type { LabSetUp } from './lab-config.ts';
+import type { Past } from './lab-settings.ts';
 
 export interface ActiveFault {
   /** Such as "B is down". For a cut, what stands on each side of it. */

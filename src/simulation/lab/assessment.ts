@@ -1,7 +1,7 @@
 /** What a protocol says about the size, options and network that the reader has chosen. */
 import type { Assessment, CatalogEntry, ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
 import { variationError } from '#simulation/protocols/kit/variation.ts';
-import type { LabSettings } from './settings.ts';
+import type { LabSettings } from './lab-settings.ts';
 
 export const sizeOf = (entry: CatalogEntry, settings: LabSettings): number => settings.size ?? entry.sizes?.[0] ?? 0;
 

@@ -1,5 +1,5 @@
 /** The cut links of a world, put together in the way in which people speak about them. */
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { isCut, type World } from '#simulation/simulator/world.ts';

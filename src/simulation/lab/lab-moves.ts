@@ -5,7 +5,7 @@ import { moves } from '#simulation/simulator/moves.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { isCut, type Packet, type World } from '#simulation/simulator/world.ts';
 import { healing, linkOf, nodesCutOff, reconnecting } from './cut-links.ts';
-import type { LabSetUp } from './lab-set-up.ts';
+import type { LabSetUp } from './lab-config.ts';
 
 type AnyMove = Move<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;

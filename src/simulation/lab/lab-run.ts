@@ -8,12 +8,12 @@ import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
 import { startRun, type Happening } from '#simulation/simulator/schedule.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import type { LabSetUp } from './lab-set-up.ts';
-import { isFault } from './narration/fault-words.ts';
+import type { LabSetUp } from './lab-config.ts';
+import { isFault } from './narration/fault-events.ts';
 import type { LabEvent } from './narration/lab-event.ts';
 import { createNarrator } from './narration/narrator.ts';
-import type { Past, Span } from './settings.ts';
-import { violationIn, type Violation } from './verdict.ts';
+import type { Past, Span } from './lab-settings.ts';
+import { violationIn, type Violation } from './violations.ts';
 
 /** How many happenings can be looked at again. */
 export const KEPT = 2_000;

@@ -1,12 +1,12 @@
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import { hasDigest } from '#simulation/protocols/earlier-states.ts';
+import { hasDigest } from '#simulation/protocols/legacy-digests.ts';
 import { shortDigest } from '#simulation/simulator/digest.ts';
 import { moves } from '#simulation/simulator/moves.ts';
 import { scriptLine } from '#simulation/simulator/script-line.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import { createLabRun, type LabRun, nothingYet } from './lab-run.ts';
-import { labSetUp, type LabSetUp } from './lab-set-up.ts';
-import type { LabSettings, RunPlace } from './settings.ts';
+import { labSetUp, type LabSetUp } from './lab-config.ts';
+import type { LabSettings, RunPlace } from './lab-settings.ts';
 
 export interface StartedRun {
   readonly setUp: LabSetUp;

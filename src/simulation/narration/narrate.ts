@@ -6,9 +6,9 @@ import { nodeName } from '#simulation/simulator/node-name.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { moveSentence, packetNoun } from '#simulation/simulator/sentence.ts';
 import type { NodeState, RunConfig, World } from '#simulation/simulator/world.ts';
-import { nodeFaultWords } from './fault-words.ts';
-import type { NodeMove, ProtocolWords, Telling, Told } from './protocol-words.ts';
-import { protocolWords } from './catalog.ts';
+import { nodeFaultWords } from './node-fault-phrases.ts';
+import type { NodeMove, ProtocolWords, Telling, Told } from './move-narration.ts';
+import { protocolWords } from './protocol-narrations.ts';
 
 type AnyConfig = RunConfig<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;

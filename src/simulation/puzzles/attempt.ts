@@ -9,7 +9,7 @@ import { beginPlay, follow, goBack, makeMove, type Play, type MovePath } from '.
 import { exampleMistake } from './guide/mistakes.ts';
 import { tapOf, tapsIn, type Choice, type Tap } from './guide/taps.ts';
 import type { RoundInPlay } from './round-in-play.ts';
-import { testOf } from './condition.ts';
+import { testOf } from './game-condition.ts';
 import { isClaimRight } from './judge.ts';
 import { lastState, type Replay } from '#simulation/simulator/replay.ts';
 

@@ -8,7 +8,7 @@ import type { DrawnEvent, GameTelling } from './games/game-entry.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { System } from '#simulation/simulator/system.ts';
 import type { RunConfig } from '#simulation/simulator/world.ts';
-import type { ConditionScope } from './condition.ts';
+import type { ConditionScope } from './game-condition.ts';
 
 export interface Game<State = unknown, GameMove = unknown> extends ConditionScope<State>, GameTelling<State, GameMove> {
   /** The system that is played, with only the moves that the player has. */

@@ -6,7 +6,7 @@ import type { ProvenRound } from '#content/compiled.ts';
 import type { Claim, Reason, Round } from '#content/puzzles/puzzle.ts';
 import { lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { Game } from './game.ts';
-import { liveText, testOf } from './condition.ts';
+import { liveText, testOf } from './game-condition.ts';
 
 export interface GoalPart {
   /** With its current value. */

@@ -2,11 +2,11 @@ import { failed, ok } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { variationError, variationErrorPath, variationErrorText } from '#simulation/protocols/kit/variation.ts';
 import type { GameEntry } from './games/game-entry.ts';
-import { games } from './games/games.ts';
+import { games } from './games/game-catalog.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import type { GameResult } from './game.ts';
-import { boundOf, limited, movesBound } from './limits.ts';
+import { boundOf, limited, movesBound } from './puzzle-restrictions.ts';
 import { worldGame } from './world-game.ts';
 
 export function gameOf(entry: CatalogEntry | GameEntry, puzzle: PuzzleSystem): GameResult {

@@ -8,8 +8,8 @@ import type { Trap } from '#content/puzzles/puzzle.ts';
 import { indexesOf, replayAll, lastState } from '#simulation/simulator/replay.ts';
 import { searchInSlices, type Impossible, type SearchProgress, type Unknown } from '#simulation/simulator/search.ts';
 import type { Game } from './game.ts';
-import { testOf } from './condition.ts';
-import { allowing } from './limits.ts';
+import { testOf } from './game-condition.ts';
+import { allowing } from './puzzle-restrictions.ts';
 
 /** How many states a proof may have, because the learner's own device repeats it. */
 export const MOST_STATES = 50_000;

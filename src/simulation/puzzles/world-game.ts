@@ -14,8 +14,8 @@ import { systemOf, type System } from '#simulation/simulator/system.ts';
 import { handlesOf } from '#simulation/simulator/board.ts';
 import type { Budget, RunConfig, World } from '#simulation/simulator/world.ts';
 import type { Game, GameResult } from './game.ts';
-import { allowing, boundOf, limited, movesBound } from './limits.ts';
-import { inStoryWords } from './story-words.ts';
+import { allowing, boundOf, limited, movesBound } from './puzzle-restrictions.ts';
+import { inStoryWords } from './story-wording.ts';
 import { worldBoard } from './world-board.ts';
 
 type AnyWorld = World<AnyProtocol>;

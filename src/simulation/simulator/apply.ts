@@ -1,6 +1,6 @@
 /** The single transition function: every change to a world goes through this file. */
 import { assert, unreachable } from '#base/assert.ts';
-import { WorldDraft } from './draft.ts';
+import { WorldDraft } from './world-draft.ts';
 import type { Move } from './move.ts';
 import type { AnyProtocol, Effect, NodeEvent, NodeId, MessageOf, RequestOf, ResponseOf, TimerOf } from './protocol.ts';
 import type { ArmedTimer, NodeState, Packet, RunConfig, World } from './world.ts';

@@ -5,7 +5,7 @@
 import { randomFrom } from '#base/random.ts';
 import { initialWorld, transition } from './apply.ts';
 import type { Move } from './move.ts';
-import { createPlan } from './plan.ts';
+import { createPlan } from './move-scheduler.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { NetworkFault, ScheduleOptions } from './schedule-options.ts';
 import type { RunConfig, World } from './world.ts';

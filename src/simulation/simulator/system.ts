@@ -3,7 +3,7 @@
  * are written by hand.
  */
 import { apply, initialWorld } from './apply.ts';
-import { createKeys } from './keys.ts';
+import { createKeys } from './world-keys.ts';
 import type { Move } from './move.ts';
 import { moves } from './moves.ts';
 import type { AnyProtocol } from './protocol.ts';

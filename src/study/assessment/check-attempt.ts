@@ -11,9 +11,9 @@ import { oneOfEachTwin, withoutTwinsOf, withTwinIds } from './twins.ts';
 import { hashText, randomFrom, shuffled } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemHead } from '#content/questions/item.ts';
-import { wholeQuestion } from '#content/questions/question-words.ts';
-import type { Response } from './kinds.ts';
-import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from './drill-head.ts';
+import { wholeQuestion } from '#content/questions/question-text.ts';
+import type { Response } from './item-kinds.ts';
+import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from './drill-metadata.ts';
 
 export interface CheckAnswer {
   readonly item: string;

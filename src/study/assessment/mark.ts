@@ -1,6 +1,6 @@
 import { assert } from '#base/assert.ts';
 import type { Item } from '#content/questions/item.ts';
-import { type Response, rulesOf } from './kinds.ts';
+import { type Response, rulesOf } from './item-kinds.ts';
 import type { Marked } from './response.ts';
 
 /** Marks a response to an item. It is only right if all of it is right, and the score says how much of it was. */

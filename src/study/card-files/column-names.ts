@@ -1,6 +1,6 @@
 /** Recognises a row of column names. The learner can correct the result, because no list has every language. */
 import { languageOf } from './language-names.ts';
-import { filledCells, hasGap, fractionWhere } from './rows.ts';
+import { filledCells, hasGap, fractionWhere } from './source-rows.ts';
 
 /** The earlier a role stands here, the surer its names are. A `term` is the question only if no column is a `question`. */
 const namesByRole = {

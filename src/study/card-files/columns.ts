@@ -1,9 +1,9 @@
 /** Guesses which columns hold the sides of a card. Each of Anki's note types has fields of its own. */
 import { isAsking, type Role, roleOf } from './column-names.ts';
-import { columnOf, headerOf } from './headers.ts';
+import { columnOf, headerOf } from './file-headers.ts';
 import { answerKeysAmong, holdsOptions } from './quiz/quiz-names.ts';
-import { filledCells, type Row, fractionWhere } from './rows.ts';
-import { type CardTable, hasSheetHeader } from './table.ts';
+import { filledCells, type Row, fractionWhere } from './source-rows.ts';
+import { type CardTable, hasSheetHeader } from './card-table.ts';
 
 /** Indexes of columns, or -1 for none. */
 export interface Columns {

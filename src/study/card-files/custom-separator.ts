@@ -1,6 +1,6 @@
 /** Finds a separator that the file's author made up, such as `---` or ` => `, and weighs it against the standard ones. */
 import { namesBothSides } from './column-names.ts';
-import { filledCells, fractionWhere, hasGap } from './rows.ts';
+import { filledCells, fractionWhere, hasGap } from './source-rows.ts';
 import { isCustomSeparator, sampleOf } from './separator.ts';
 
 interface Candidate {

@@ -1,7 +1,7 @@
 /** The name that a file gives its own deck. It's only a suggestion, so it never affects a card's identity or tags. */
 import { guidColumnOf } from './columns.ts';
-import { columnOf, headerOf } from './headers.ts';
-import type { CardTable } from './table.ts';
+import { columnOf, headerOf } from './file-headers.ts';
+import type { CardTable } from './card-table.ts';
 
 /** Names that say less than the file's name probably does. */
 const GENERIC = /^(?:default|untitled|(?:my |anki )?(?:(?:flash ?)?cards|deck|notes|questions|quiz))$/i;

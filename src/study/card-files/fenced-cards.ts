@@ -3,10 +3,10 @@
  * answers contain code looks similar, so both the fences and the text around them have to fit.
  */
 import { isAsking, namesBothSides } from './column-names.ts';
-import { readHeaders } from './headers.ts';
+import { readHeaders } from './file-headers.ts';
 import { namesQuiz } from './quiz/quiz-names.ts';
-import type { Remark } from './remark.ts';
-import { filledCells, fractionWhere } from './rows.ts';
+import type { Remark } from './import-warning.ts';
+import { filledCells, fractionWhere } from './source-rows.ts';
 
 export interface FencedCards {
   /** Every other line is empty, so that the line numbers stay the same. */

@@ -1,8 +1,8 @@
 import type { CardPart } from '#content/own-cards/own-card-id.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
 import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
-import type { Remark } from './remark.ts';
-import type { Row } from './rows.ts';
+import type { Remark } from './import-warning.ts';
+import type { Row } from './source-rows.ts';
 
 /** A text that a file of any kind gives. */
 export interface IncomingCard {

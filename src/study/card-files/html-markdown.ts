@@ -16,7 +16,7 @@ import { asLines, captionsOf, gridOf } from './html-tables.ts';
 import { elementsIn, hasOwnBreaks, type HtmlNode } from './html-tree.ts';
 import { joined, lineOf, longestTicks, NO_BREAK_SPACE, withFirstSpaceKept } from './markdown-line.ts';
 
-/** The result still has the seams of `escaped-gaps.ts`. `nodes` are those that `html` shows. */
+/** The result still has the seams of `cloze-escapes.ts`. `nodes` are those that `html` shows. */
 export function markdownOfHtml(html: string, nodes: readonly HtmlNode[], images: Field['images']): string {
   const field = { images, keepsBreaks: !hasOwnBreaks(html) };
   const chunks = chunksOf(linesOf(nodes, plainLook, field), field);

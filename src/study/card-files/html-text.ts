@@ -1,11 +1,11 @@
 /** Turns the HTML of one of Anki's fields into the plain text of a card. */
-import { seamBetween, withEscapes, withoutSeams, withSeams } from './escaped-gaps.ts';
+import { seamBetween, withEscapes, withoutSeams, withSeams } from './cloze-escapes.ts';
 import { withTextEscapedAsReleased } from './html-tags.ts';
 import { hasOwnBreaks, type HtmlElement, type HtmlNode, isBlock, isHidden, parseHtml } from './html-tree.ts';
 
 export interface FieldText {
   readonly text: string;
-  /** The text without the escapes of its gaps (`escaped-gaps.ts`). */
+  /** The text without the escapes of its gaps (`cloze-escapes.ts`). */
   readonly unescaped: string;
   /** The names of the pictures and sounds that were left out. */
   readonly media: readonly string[];

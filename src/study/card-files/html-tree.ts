@@ -6,9 +6,9 @@ import { BLOCKS, withTextEscaped } from './html-tags.ts';
 export interface HtmlElement {
   readonly name: string;
   readonly attributes: Readonly<Record<string, string>>;
-  /** Every entity is a text of its own, because it keeps the signs of a gap apart (`escaped-gaps.ts`). */
+  /** Every entity is a text of its own, because it keeps the signs of a gap apart (`cloze-escapes.ts`). */
   readonly children: readonly HtmlNode[];
-  /** Set by `html-shown.ts`, from all rules that apply to the element itself. */
+  /** Set by `html-visibility.ts`, from all rules that apply to the element itself. */
   readonly style?: Style;
 }
 

@@ -3,7 +3,7 @@
  * in a way of its own, so that it also notices what they did not foresee.
  */
 import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
-import { withoutOverlines } from './html-drawn.ts';
+import { withoutOverlines } from './html-effects.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;
 

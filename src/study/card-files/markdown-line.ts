@@ -1,6 +1,6 @@
 /** Writes one line of formatted words as the Markdown of a card. */
 import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
-import { seamBetween } from './escaped-gaps.ts';
+import { seamBetween } from './cloze-escapes.ts';
 
 /** From the outermost to the innermost. */
 const MARKS = ['link', 'mark', 's', 'u', 'b', 'i', 'sup', 'sub'] as const;

@@ -1,5 +1,5 @@
 /** In a list that was typed by hand, some lines have another dash or arrow than the rest, often because of autocorrect. */
-import { fractionWhere, hasGap, type Row } from './rows.ts';
+import { fractionWhere, hasGap, type Row } from './source-rows.ts';
 
 /** Code, URLs, "5 - 3" and the option in "push --force" have no separator. */
 const NO_SEPARATOR = /`[^`]*`|:\/\/\S*|\d - \d| --[a-z]|--[;)]/g;

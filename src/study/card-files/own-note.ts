@@ -2,9 +2,9 @@
 import { guidPrefix } from '#content/own-cards/own-card-id.ts';
 import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
 import { type CardText, partsOfPrompt } from '#content/own-cards/own-card.ts';
-import { withMarkdown } from './exact-markdown.ts';
+import { withMarkdown } from './embedded-markdown.ts';
 import { readField, VERBATIM } from './html-text.ts';
-import { BASIC, CONCEPT_TAG, entityOf, harmless, type AnkiNote } from './shared-file.ts';
+import { BASIC, CONCEPT_TAG, entityOf, harmless, type AnkiNote } from './anki-text-export.ts';
 import { type ImageFileNames, sideHtml } from './side-html.ts';
 
 export function noteOf(key: string, text: CardText, fileNames: ImageFileNames = new Map()): AnkiNote {

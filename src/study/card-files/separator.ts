@@ -1,5 +1,5 @@
 import { namesBothSides } from './column-names.ts';
-import { commonest, filledCells, hasGap, rowsIn, fractionWhere } from './rows.ts';
+import { commonest, filledCells, hasGap, rowsIn, fractionWhere } from './source-rows.ts';
 
 /** By the names that Anki's headers use. Only pasted lists use the dash. */
 export const separators: ReadonlyMap<string, string> = new Map([

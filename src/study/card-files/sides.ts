@@ -8,12 +8,12 @@ import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
 import { isSyntaxColouring } from './colours.ts';
 import { noStyling, type Styling } from './css-rules.ts';
-import { withEscapes, withoutSeams } from './escaped-gaps.ts';
-import { markdownIn } from './exact-markdown.ts';
+import { withEscapes, withoutSeams } from './cloze-escapes.ts';
+import { markdownIn } from './embedded-markdown.ts';
 import { withFormulaTags } from './formula-tags.ts';
 import { isAddress } from './html-lines.ts';
 import { markdownOfHtml } from './html-markdown.ts';
-import { shownHtml } from './html-shown.ts';
+import { shownHtml } from './html-visibility.ts';
 import { withLoneTagsEscaped } from './html-tags.ts';
 import {
   type FieldText,
@@ -26,7 +26,7 @@ import {
 } from './html-text.ts';
 import { elementsIn, parseHtml } from './html-tree.ts';
 import { wordsOfHtml } from './lost-words.ts';
-import { SPOKEN_TEXT } from './remark.ts';
+import { SPOKEN_TEXT } from './import-warning.ts';
 import { isSameAsPlain } from './same-as-plain.ts';
 import { withoutMacros } from './tex-macros.ts';
 

@@ -2,7 +2,7 @@
 import { hashText } from '#base/random.ts';
 import type { FamilySummary } from '#content/compiled.ts';
 import type { ItemHead } from '#content/questions/item.ts';
-import { drillHead, levels } from '#study/assessment/drill-head.ts';
+import { drillHead, levels } from '#study/assessment/drill-metadata.ts';
 
 interface DueCard {
   readonly card: string;

@@ -2,7 +2,7 @@
  * A drill is a question that is made from a seed, so that nobody can learn it by its wording. A family makes all drills
  * about one rule. Drills are ordinary items, so they are drawn and marked like the questions that authors write.
  */
-import type { Level } from '#study/assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Random } from '#base/random.ts';
 import type { FamilySummary } from '#content/compiled.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';

@@ -1,4 +1,4 @@
-import { levels, type Level } from '#study/assessment/drill-head.ts';
+import { levels, type Level } from '#study/assessment/drill-metadata.ts';
 
 export interface DrillAnswer {
   readonly level: Level;

@@ -1,7 +1,7 @@
 import type { Deck, DeckCard } from '#content/compiled.ts';
 import { isTaught, playedSteps } from '#study/progress/course/played-steps.ts';
 import type { CardSource } from '#study/progress/projections/rows.ts';
-import { cardsOfConcept } from './cards-of-concept.ts';
+import { cardsOfConcept } from './concept-cards.ts';
 import type { StudyRows } from './collection.ts';
 
 export type CardTest = (card: DeckCard) => boolean;

@@ -8,12 +8,12 @@ import { slotsIn } from '#study/scheduling/review-time.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
 import { type Collection, memoized, ownRowsOf, postponedRowsOf } from './collection.ts';
 import { cardsToRetry, dueCourseCards } from './due-cards.ts';
-import { fillSlots } from './limit.ts';
+import { fillSlots } from './time-budget.ts';
 import { getOpenMisses } from './missed-questions.ts';
 import { ownCardsToStart } from './new-cards.ts';
-import { mixedGroups, withRetries } from './order.ts';
+import { mixedGroups, withRetries } from './queue-order.ts';
 import { dueOwnCards, importedDueDays, newOwnCards } from './own-cards.ts';
-import { askedCards } from './plan.ts';
+import { askedCards } from './day-plan.ts';
 import { type Review, reviewOf } from './review.ts';
 
 export interface FilteredReview extends Review {

@@ -2,7 +2,7 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { checkStep } from '#study/progress/course/next-step.ts';
 import { dayStartMs } from '#study/scheduling/study-day.ts';
-import type { Day } from './day.ts';
+import type { Day } from './day-overview.ts';
 import { COURSE_DAYS_BEFORE_RETAKE, findOnlyFailureDay } from './retake.ts';
 import { dayPlan } from './tasks.ts';
 

@@ -1,18 +1,18 @@
 /**
- * Builds a day's review in three steps: gather, limit and order. It has every card that fits in the day, and `plan.ts` says
+ * Builds a day's review in three steps: gather, limit and order. It has every card that fits in the day, and `day-plan.ts` says
  * how many of them the day asks for. This file loads before the first card, so it must not import the plan.
  */
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { CardRow, MissedQuestion } from '#study/progress/projections/rows.ts';
 import { isImpossible } from '#study/scheduling/next-day.ts';
-import { forgettingRatio } from '#study/scheduling/own-forgetting.ts';
+import { forgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
 import { hasTimeForCard } from '#study/scheduling/review-time.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
 import { type Collection, memoized } from './collection.ts';
 import { type DueCards, cardsToRetry, countOfDue, dueByOf, dueCards } from './due-cards.ts';
-import { type CardGroups, type ReviewTime, fillSlots, roomForOwnCards, timeLeft, timeOfDay } from './limit.ts';
+import { type CardGroups, type ReviewTime, fillSlots, roomForOwnCards, timeLeft, timeOfDay } from './time-budget.ts';
 import { mostEarlyCards, newCards } from './new-cards.ts';
-import { mixedGroups, withRetries } from './order.ts';
+import { mixedGroups, withRetries } from './queue-order.ts';
 import { isAfterPause, isBackFromPause } from './recent-days.ts';
 import { isWeekly } from './rhythm.ts';
 

@@ -1,9 +1,9 @@
 /** The index of the course. MiniSearch holds each passage as a document of its own, so that a result can show the best one. */
 import MiniSearch from 'minisearch';
 import SearchableMap from 'minisearch/SearchableMap';
-import type { Findable, Passage } from './findable.ts';
+import type { Findable, Passage } from './search-documents.ts';
 import type { Vocabulary } from './vocabulary.ts';
-import { stemOf, wordsOf } from './words.ts';
+import { stemOf, wordsOf } from './tokenise.ts';
 
 /** A part of a findable thing, which is a document of the index. */
 export interface IndexedPart {

@@ -1,6 +1,6 @@
 import { hasWordBeginning } from './find-words.ts';
 import { isJoined } from './query-terms.ts';
-import { stemOf, stemsOf } from './words.ts';
+import { stemOf, stemsOf } from './tokenise.ts';
 
 /**
  * Whether a text that is in no index has the word, with any ending or as the beginning of a longer one. Both must be

@@ -2,7 +2,7 @@
 import { correctionsOf } from './corrections.ts';
 import type { CourseIndex } from './course-index.ts';
 import { mostFrequent, relativesOf, type Vocabulary } from './vocabulary.ts';
-import { fillers, isInflectionOf, JOINED_LETTERS, stemOf, stemsOf, wordsOf } from './words.ts';
+import { fillers, isInflectionOf, JOINED_LETTERS, stemOf, stemsOf, wordsOf } from './tokenise.ts';
 
 /** One idea of the query. Its forms are stems, or several stems with spaces between them, each with a weight up to 1. */
 export type QueryTerm = ReadonlyMap<string, number>;

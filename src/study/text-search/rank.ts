@@ -1,8 +1,8 @@
 /** Puts everything that matches a query into one order, whatever its kind. */
 import type { CourseIndex, IndexedPart } from './course-index.ts';
-import type { Findable } from './findable.ts';
+import type { Findable } from './search-documents.ts';
 import { readQuery, weightIn, type HasWord, type QueryTerm, type QueryWord } from './query-terms.ts';
-import { fillers, stemsOf, wordsOf } from './words.ts';
+import { fillers, stemsOf, wordsOf } from './tokenise.ts';
 
 export interface SearchResults {
   readonly found: readonly Findable[];

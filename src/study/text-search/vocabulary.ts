@@ -1,5 +1,5 @@
 import type SearchableMap from 'minisearch/SearchableMap';
-import { stemOf } from './words.ts';
+import { stemOf } from './tokenise.ts';
 
 /** How often each word of the course occurs as it is written. */
 export type Vocabulary = SearchableMap<number>;

@@ -1,9 +1,9 @@
-import { leftOut } from '#base/left-out.ts';
+import { leftOut } from '#base/excluded-import.ts';
 import { contentFiles } from 'virtual:content';
 import { createBrowserDevice } from '#device/services/device/browser-device.ts';
 import { systemClock } from '#device/services/device/clock.ts';
-import { fetchedContent } from '#device/services/content/fetched-content.ts';
-import { keptText } from '#device/services/device/kept-text.ts';
+import { fetchedContent } from '#device/services/content/http-content.ts';
+import { keptText } from '#device/services/device/web-storage.ts';
 import { createJournal, type Journal } from '#device/services/journal/journal.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { newToken } from '#device/storage/new-token.ts';
@@ -12,7 +12,7 @@ import { storageName } from '#device/services/device/storage-names.ts';
 import { reloadOnMissingChunk } from '#device/services/updates/chunk-reload.ts';
 import { createUpdateService, type UpdateService } from '#device/services/updates/update-service.ts';
 import { lazyProgress } from '#device/services/study/lazy-progress.ts';
-import type { SyncControls } from '#device/services/sync-switch.ts';
+import type { SyncControls } from '#device/services/lazy-sync.ts';
 import { lazyService } from '#device/services/lazy-service.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
@@ -89,7 +89,7 @@ const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
 /** Also deletes the answers that are not in the log yet, and what older apps have kept outside it. */
 async function deleteAll(log: ProgressStore, journal: Journal): ReturnType<ProgressStore['deleteEverything']> {
   const [{ deleteOldTexts }, { isInterrupted }] = await Promise.all([
-    import('#device/services/study/old-texts.ts'),
+    import('#device/services/study/legacy-texts.ts'),
     import('#device/storage/interruptible.ts'),
   ]);
   const deleted = await log.deleteEverything();

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'preact/hooks';
 import { createBackupModel } from '#view/features/backup/backup-model.ts';
 import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
-import { EarlierCopies } from '#view/features/backup/earlier-copies.tsx';
+import { EarlierCopies } from '#view/features/backup/snapshot-list.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';

@@ -26,7 +26,8 @@ const tabs = [
   { tab: 'sync', name: 'Sync', path: '/you/sync/' },
 ] as const;
 
-const loadEmptiedNotice = () => import('#view/features/backup/emptied-notice.tsx').then((file) => file.EmptiedNotice);
+const loadEmptiedNotice = () =>
+  import('#view/features/backup/storage-cleared-notice.tsx').then((file) => file.EmptiedNotice);
 const loadInterruptedNotice = () =>
   import('#view/features/backup/interrupted-notice.tsx').then((file) => file.InterruptedNotice);
 const loadOfflineNotice = () => import('./offline-notice.tsx').then((file) => file.OfflineNotice);
@@ -53,7 +54,7 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
     const stop = onWindowEvents({ focusin: load, pointerdown: load });
     function load() {
       stop();
-      void import('./watch-input.ts').then(
+      void import('./input-handlers.ts').then(
         (file) => file.watchInput(),
         () => {},
       );

@@ -6,7 +6,7 @@ import { createSnapshotService } from '#device/services/snapshots/log-snapshots.
 import { openSnapshotCache } from '#device/services/snapshots/snapshot-cache.ts';
 import type { SnapshotService } from '#device/services/snapshots/snapshot-service.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
-import { moveOldTextsToLog } from '#device/services/study/old-texts.ts';
+import { moveOldTextsToLog } from '#device/services/study/legacy-texts.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 
 interface BackupServices {

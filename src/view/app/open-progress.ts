@@ -13,7 +13,9 @@ export function openProgress(onOpened: (log: StoreSummary) => void): ProgressSto
     onOpened,
     // If there is no room for a copy of the log, the app starts without one.
     beforeUpgrade: () =>
-      import('#device/services/snapshots/keep-old-log.ts').then(({ keepOldLog }) => keepOldLog()).catch(console.warn),
+      import('#device/services/snapshots/upgrade-snapshot.ts')
+        .then(({ keepOldLog }) => keepOldLog())
+        .catch(console.warn),
     ...(typeof BroadcastChannel !== 'undefined' && { channel: new BroadcastChannel(storageName('channel')) }),
     upgradeInWorker: async (request) => {
       const { upgradeInWorker } = await import('#device/services/study/worker-upgrade.ts');

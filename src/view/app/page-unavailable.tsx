@@ -1,4 +1,4 @@
-import { MissingPart } from '#view/features/page/missing-part.tsx';
+import { MissingPart } from '#view/features/page/download-failure.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';

@@ -1,11 +1,11 @@
 /** Decides when the coming days are remembered for the first paint of Today. */
-import { daysAhead } from '#view/screens/today/days-ahead.tsx';
+import { daysAhead } from '#view/screens/today/render-upcoming-days.tsx';
 import { readFirstPaint } from '#device/services/device/first-paint.ts';
 import { areDaysKept, forgetDays, keepDays, type RememberedDay } from '#device/services/device/remembered-days.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import type { Services } from '#device/services/services.ts';
 import { startScript } from '#device/services/updates/chunk-reload.ts';
-import { hasBegun } from './follow-returning.ts';
+import { hasBegun } from './returning-learner.ts';
 
 /** The log has to rest this long, so that a series of changes costs the work only once. */
 const PAUSE_MS = 1_000;

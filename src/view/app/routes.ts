@@ -76,13 +76,13 @@ export const routes: readonly Route[] = [
     import('#view/screens/design-review/design-review-screen.tsx').then((file) => file.designReviewScreen),
   ),
   route('/search/', 'learn', () => import('#view/screens/search/search-screen.tsx').then((file) => file.searchScreen)),
-  route('/you/', 'you', () => import('#view/screens/you/you-screen.tsx').then((file) => file.youScreen)),
-  route('/you/notes/', 'you', () => import('#view/screens/you/notes-screen.tsx').then((file) => file.notesScreen)),
+  route('/you/', 'you', () => import('#view/screens/progress/progress-screen.tsx').then((file) => file.youScreen)),
+  route('/you/notes/', 'you', () => import('#view/screens/progress/notes-screen.tsx').then((file) => file.notesScreen)),
   route('/you/record/', 'you', () =>
-    import('#view/screens/you/course-record-screen.tsx').then((file) => file.courseRecordScreen),
+    import('#view/screens/progress/course-record-screen.tsx').then((file) => file.courseRecordScreen),
   ),
   route('/you/finished/', 'you', () =>
-    import('#view/screens/you/course-record-screen.tsx').then((file) => file.courseEndScreen),
+    import('#view/screens/progress/course-record-screen.tsx').then((file) => file.courseEndScreen),
   ),
   route('/you/settings/', 'settings', () =>
     import('#view/screens/settings/settings-screen.tsx').then((file) => file.settingsScreen),

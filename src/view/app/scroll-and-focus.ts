@@ -1,7 +1,7 @@
 /** Sets the scroll position and the keyboard focus after a navigation. */
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { untilInput } from '#view/ui/layout/until-input.ts';
+import { untilInput } from '#view/ui/layout/on-next-input.ts';
 
 /** Identifies an element on a page that will be rendered again: its name, and its index among those with that name. */
 interface Locator {

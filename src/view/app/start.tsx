@@ -12,7 +12,7 @@ import { skipUpdateNotes } from '#device/services/device/skip-update-notes.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import { stylesOfPage } from '#view/ui/styles/stylesheets.ts';
 import { applySettings } from './apply-settings.ts';
-import { followReturning } from './follow-returning.ts';
+import { followReturning } from './returning-learner.ts';
 import { followTranslation } from './translated-text.ts';
 
 /** Starts the app at the current address: takes over a prerendered page, or fills the empty shell. */
@@ -53,7 +53,7 @@ export async function start(): Promise<void> {
   void moveJournalToLog(services);
   // The browser counts as idle while it waits for the database, so the chores would get in the way of the first card.
   const goOn = (): void => {
-    whenIdle(async () => (await import('./chores.ts')).startChores(services, navigation.updates.isHeld));
+    whenIdle(async () => (await import('./idle-tasks.ts')).startChores(services, navigation.updates.isHeld));
     update.register();
   };
   setTimeout(goOn, isReturning ? CHORES_AFTER_MS : 0);

@@ -4,7 +4,7 @@ import { allSections } from '#authoring/course.ts';
 import { allBlockRuns } from '#authoring/field/blocks/all-block-runs.ts';
 import { findBlock } from '#authoring/field/blocks/run-blocks.ts';
 import { parsedCourse } from '#build/compiled-content.ts';
-import { blocksOf } from '#content/lessons/minutes.ts';
+import { blocksOf } from '#content/lessons/blocks.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const sections = allSections(parsedCourse(root));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { outcomes } from '../../../authoring/field/lists/outcomes.ts';
-import { codeBlocks, hasOwnShell, listsOfRecords } from '../../../authoring/field/lists/printed-lists.ts';
+import { outcomes } from '#authoring/field/lists/expected-outputs.ts';
+import { codeBlocks, hasOwnShell, listsOfRecords } from '#authoring/field/lists/command-lists.ts';
 
 const records = listsOfRecords('.');
 const shellBlocks = codeBlocks('.').filter(({ language }) => language === 'shell');

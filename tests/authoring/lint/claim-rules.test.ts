@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { issueLine } from '#authoring/issue.ts';
 import { claimIssues } from '#authoring/lint/claim-rules.ts';
 import { claimsCannotBeGuessed } from '#authoring/lint/guessable-claims.ts';
-import type { Known } from '#authoring/lint/known.ts';
+import type { Known } from '#authoring/lint/lint-index.ts';
 import { roundIssues } from '#authoring/prove/puzzle-issues.ts';
 import { repeatWarnings } from '#authoring/prove/repeated-rounds.ts';
 import type { Course } from '#authoring/course.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Model, ModelsBlock } from '#content/reference/models.ts';
-import { proseWords } from '#content/lessons/minutes.ts';
+import { proseWords } from '#content/lessons/blocks.ts';
 import { workloadOf } from '#authoring/reading-time.ts';
 import { issuesAfter, paths, soundFixture, type Fixture } from '../fixture.ts';
 

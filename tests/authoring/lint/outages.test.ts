@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compile } from '#authoring/compile/compile.ts';
 import type { Deck, OutagePages } from '#content/compiled.ts';
-import type { FramedOutage } from '#content/outages/framed-outage.ts';
+import type { FramedOutage } from '#content/outages/legacy-outage.ts';
 import type { Outage } from '#content/outages/outage.ts';
 import { courseOf, issuesAfter, outageFile, soundFixture, type Fixture } from '../fixture.ts';
 

@@ -3,7 +3,7 @@ import { compile } from '#authoring/compile/compile.ts';
 import type { ReferencePages, SearchFile } from '#content/compiled.ts';
 import { referencePage, type ReferencePage } from '#content/reference/reference-page.ts';
 import { courseOf, issuesAfter, referencePath, soundFixture } from '../fixture.ts';
-import { soundReferencePage } from '../sound-reference-page.ts';
+import { soundReferencePage } from '../reference-page-fixture.ts';
 
 const file = referencePath('two-phase-commit');
 

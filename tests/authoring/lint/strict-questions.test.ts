@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { countsOf } from '#authoring/course-counts.ts';
 import { issueLine } from '#authoring/issue.ts';
-import { keysFollowChance } from '#authoring/lint/key-counts.ts';
-import { knownOf, type Rule } from '#authoring/lint/known.ts';
+import { keysFollowChance } from '#authoring/lint/answer-key-counts.ts';
+import { knownOf, type Rule } from '#authoring/lint/lint-index.ts';
 import { coreNamesItsSteps } from '#authoring/lint/teaching-steps.ts';
 import {
   addTwin,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { issueLine } from '#authoring/issue.ts';
-import { knownOf, type Rule } from '#authoring/lint/known.ts';
+import { knownOf, type Rule } from '#authoring/lint/lint-index.ts';
 import { splitsKeepProgress } from '#authoring/lint/module-rules.ts';
 import { summariesStandAlone } from '#authoring/lint/summary-rules.ts';
 import { nextLedger } from '#authoring/release/releases.ts';

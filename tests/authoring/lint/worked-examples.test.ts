@@ -1,4 +1,4 @@
-import { unsourced } from '#authoring/lint/measured.ts';
+import { unsourced } from '#authoring/lint/measured-numbers.ts';
 import { expect, test } from 'vitest';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
 import { warningsOf } from '#authoring/lint/warnings.ts';

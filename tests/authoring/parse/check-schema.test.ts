@@ -6,7 +6,7 @@ import { checkSchema } from '#authoring/parse/check-schema.ts';
 import { parse } from '#authoring/parse/parse.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { memberOf, type Keys } from '#authoring/parse/schema-parts.ts';
+import { memberOf, type Keys } from '#authoring/parse/inspect-schema.ts';
 import { ledger } from '#content/ledger.ts';
 import { condition } from '#content/puzzles/puzzle-system.ts';
 import { section } from '#content/lessons/section.ts';

@@ -5,7 +5,7 @@ import { lintCourse } from '#authoring/lint/lint-course.ts';
 import { parse } from '#authoring/parse/parse.ts';
 import { itemsFrom } from '#authoring/parse/twins.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { withRaisedRevision } from '#authoring/release/raise-revision.ts';
+import { withRaisedRevision } from '#authoring/release/bump-revision.ts';
 import type { WrittenItem } from '#content/questions/check-file.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { addTwin, courseOf, filesOf, issuesAfter, paths, soundFixture } from '../fixture.ts';

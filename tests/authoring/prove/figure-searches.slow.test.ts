@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { isHarmful, searchFor } from '#authoring/prove/evidence.ts';
 import { figureClaims, fingerprintOf, type FigureClaim } from '#authoring/prove/figure-claims.ts';
-import { readResults } from '#authoring/prove/settle-figures.ts';
+import { readResults } from '#authoring/prove/prove-figures.ts';
 import { DEVICE_LIMIT, shownIn } from '#view/figures/proof/figure-question.ts';
 import { storedAnswer } from '#view/figures/proof/stored-answer.ts';
 import { searching, type SearchQuestion } from '#device/workers/protocol-search.ts';

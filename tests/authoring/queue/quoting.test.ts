@@ -9,7 +9,7 @@ import { issueLine } from '#authoring/issue.ts';
 import { parse } from '#authoring/parse/parse.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { settleQueues } from '#authoring/prove/settle-queues.ts';
+import { settleQueues } from '#authoring/prove/update-queues.ts';
 import { writeCourse } from '../course-on-disk.ts';
 import { folder, paths } from '../fixture.ts';
 import { stepsFixture } from '../steps-fixture.ts';

@@ -3,7 +3,7 @@ import type { Course } from '#authoring/course.ts';
 import { issueLine } from '#authoring/issue.ts';
 import { warningsOf } from '#authoring/lint/warnings.ts';
 import { parse } from '#authoring/parse/parse.ts';
-import type { RunSimulation } from '#authoring/parse/simulated-runs.ts';
+import type { RunSimulation } from '#authoring/parse/expand-runs.ts';
 import { digestOf, oldDigestOf } from '#authoring/release/digests.ts';
 import { nextLedger, releaseIssues, unmarkedEdits } from '#authoring/release/releases.ts';
 import { ok } from '#base/result.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { escapedHtml, sideHtml } from '#study/card-files/side-html.ts';
-import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
 import { clozeNumbers } from '#content/own-cards/clozes.ts';
 import { escapeMarkdown, hasMarkdownSigns, markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
 import { type CardNode, markdownNodes } from '#content/own-cards/markdown-nodes.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BEFORE_QUESTION } from '#authoring/compile/question-boundary.ts';
 import type { Grid } from '#content/questions/item.ts';
-import { factsAndQuestion } from '#content/questions/question-words.ts';
+import { factsAndQuestion } from '#content/questions/question-text.ts';
 import { addTwin } from '#tests/authoring/fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { MOST_EVENTS } from '#study/progress/log/limits.ts';
+import { MOST_EVENTS } from '#study/progress/log/log-limits.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { writeBackup } from '#device/storage/backup-text.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

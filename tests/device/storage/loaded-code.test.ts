@@ -20,7 +20,7 @@ test('reading progress loads neither the reducers nor the scheduler nor zod', ()
 });
 
 test('appending loads the reducers, but it loads the scheduler (FSRS) only when a card is graded', () => {
-  const loaded = loadedWith('src/device/storage/appending.ts');
+  const loaded = loadedWith('src/device/storage/append-events.ts');
   expect(loaded.has('src/study/progress/projections/projections.ts')).toBe(true);
   expect(loaded.has('src/study/scheduling/fsrs.ts')).toBe(false);
   expect(loaded.has('ts-fsrs')).toBe(false);

@@ -12,7 +12,7 @@ import { packBatches } from '#device/storage/packing.ts';
 import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
 import { eventAfter, gradeOf, histories } from '#tests/support/histories.ts';
 import { errorOf, freshBrowser, openStore, testDependencies, valueOf } from '#tests/support/stores.ts';
-import { inOrder } from '#study/progress/log/order.ts';
+import { inOrder } from '#study/progress/log/event-order.ts';
 import { createShipped, shippedSchemas } from './shipped-schemas.ts';
 
 test.each(shippedSchemas)(

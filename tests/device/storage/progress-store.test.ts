@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
-import { LARGEST_SEQ } from '#study/progress/log/limits.ts';
-import { inOrder } from '#study/progress/log/order.ts';
+import { LARGEST_SEQ } from '#study/progress/log/log-limits.ts';
+import { inOrder } from '#study/progress/log/event-order.ts';
 import { replay } from '#study/progress/projections/replay.ts';
 import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
 import { writingKinds } from '#study/progress/writing/writing.ts';

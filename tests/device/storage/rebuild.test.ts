@@ -4,7 +4,7 @@ import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
 import { replay } from '#study/progress/projections/replay.ts';
 import type { Rows, Subject } from '#study/progress/projections/rows.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { storedRow } from '#device/storage/projecting.ts';
+import { storedRow } from '#device/storage/update-rows.ts';
 import { eventAfter, gradeOf } from '#tests/support/histories.ts';
 import { watchRowWrites } from '#tests/support/row-writes.ts';
 import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
 import { textsWritten } from '#study/progress/writing/writing-edits.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { LARGEST_DOWNLOAD_BYTES } from '#device/sync/limits.ts';
+import { LARGEST_DOWNLOAD_BYTES } from '#device/sync/sync-limits.ts';
 import type { RemoteError } from '#device/sync/remote.ts';
 import { syncImages } from '#device/sync/sync-images.ts';
 import { testImage } from '#tests/support/images.ts';

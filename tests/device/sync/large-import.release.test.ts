@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import { textOf } from '#study/progress/writing/writing.ts';
-import { LARGEST_DOWNLOAD_BYTES } from '#device/sync/limits.ts';
+import { LARGEST_DOWNLOAD_BYTES } from '#device/sync/sync-limits.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
 import { MORNING_MS, syncingDevice } from '#tests/support/sync/syncing-device.ts';

@@ -3,7 +3,7 @@ import { failed } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { needsLearner } from '#device/services/sync/sync-status.ts';
 import { fileName } from '#device/sync/file-names.ts';
-import { LARGEST_DOWNLOAD_BYTES, LARGEST_TEXT_BYTES } from '#device/sync/limits.ts';
+import { LARGEST_DOWNLOAD_BYTES, LARGEST_TEXT_BYTES } from '#device/sync/sync-limits.ts';
 import { importKey, seal } from '#device/sync/sealing.ts';
 import { sync } from '#device/sync/sync.ts';
 import { errorOf, valueOf } from '#tests/support/stores.ts';

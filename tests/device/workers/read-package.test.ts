@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { cardsOfNote } from '#study/card-files/anki/note-cards.ts';
-import { memoryOf } from '#study/card-files/anki/schedule.ts';
+import { memoryOf } from '#study/card-files/anki/anki-schedule.ts';
 import { partsOfText } from '#content/own-cards/own-card.ts';
 import { studyDayOf } from '#study/scheduling/study-day.ts';
 import {

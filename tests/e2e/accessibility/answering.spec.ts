@@ -6,7 +6,7 @@ import { expect, open, test } from '../support/app-test.ts';
 import { action } from '../support/board.ts';
 import { putTogether } from '../support/check-taker.ts';
 import { checkBank } from '../support/course.ts';
-import { LAPTOP } from '../support/frame.ts';
+import { LAPTOP } from '#tests/e2e/support/wide-layout.ts';
 import { tabTo } from '../support/keyboard.ts';
 import { counter, openReview, readAnswer, showAnswer } from '../support/learner.ts';
 import { askOnly } from '../support/one-question.ts';

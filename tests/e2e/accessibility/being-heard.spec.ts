@@ -1,11 +1,11 @@
 /** What a screen reader is given, in places where it once repeated itself, ran words together or fell silent. */
 import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
-import { expectFocusOn } from '../support/heard.ts';
+import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { firstAnswer } from '../support/first-question.ts';
 import { openStep } from '../support/open-step.ts';
 import { answerStep } from '../support/steps.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 /** The texts and names in the browser's own accessibility tree, with the spaces that it really passes on. */
 async function namesHeard(page: Page): Promise<readonly string[]> {

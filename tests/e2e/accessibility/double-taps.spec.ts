@@ -1,11 +1,11 @@
 /** The second half of a double tap lands on whatever the first half has put under the finger. */
 import type { Locator, Page } from '@playwright/test';
-import { keepTimesOfTaps } from '#tests/support/deliberate-taps.ts';
+import { keepTimesOfTaps } from '#tests/support/tap-timing.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { putTogether } from '../support/check-taker.ts';
 import { checkBank } from '../support/course.ts';
-import { expectFocusOn } from '../support/heard.ts';
+import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { openCard, readAnswer, showAnswer } from '../support/learner.ts';
 import { askOnly } from '../support/one-question.ts';
 import { hasThreeOptions, openStep } from '../support/open-step.ts';

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { deck } from '../support/course.ts';
 import { openCard } from '../support/learner.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, started, test } from '../support/app-test.ts';
 import { nextFrame, openArticle, optionsIn, scrollToId } from '../support/article.ts';
-import { stored, storedRow, storedRows } from '../support/stored.ts';
+import { stored, storedRow, storedRows } from '#tests/e2e/support/database.ts';
 
 const SECTION = 'kafka-acknowledgements';
 const PATH = `learn/5.3/${SECTION}/`;

@@ -6,8 +6,8 @@ import { stepNamed } from '#content/lessons/step-answers.ts';
 import { expect, installed, morningAfter, open, test } from '../support/app-test.ts';
 import { answerItem, canBeMissed, itemsLeft, putTogether } from '../support/check-taker.ts';
 import { conceptPages, courseModules, moduleContent, trackFront } from '../support/course.ts';
-import { fixDraws } from '../support/fixed-draw.ts';
-import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
+import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { openCard, sectionIsOpen } from '../support/learner.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });

@@ -3,8 +3,8 @@ import { plainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { trackFront } from '../support/course.ts';
 import { firstAnswer } from '../support/first-question.ts';
-import { expectFocusOn } from '../support/heard.ts';
-import { stored } from '../support/stored.ts';
+import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 

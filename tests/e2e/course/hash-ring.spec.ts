@@ -1,6 +1,6 @@
 /** A reader adds and removes servers on the ring of the section about shards. */
 import { expect, open, test } from '../support/app-test.ts';
-import { expectAnnounced } from '../support/heard.ts';
+import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 
 const section = 'learn/5.3/splitting-the-data/';
 

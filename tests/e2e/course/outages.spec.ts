@@ -8,11 +8,11 @@ import { press } from '#tools/screenshots/scene.ts';
 import { now, readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
 import { closedCourse } from '#tools/screenshots/tab-scenes.ts';
 import { expect, open, started, test } from '../support/app-test.ts';
-import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
+import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { openCard, readAnswer } from '../support/learner.ts';
 import { layoutFaults, playOutage } from '../support/outage.ts';
 import { keysOf, walk } from '../support/walk.ts';
-import { test as lookingTest } from '../support/looking-test.ts';
+import { test as lookingTest } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ reducedMotion: 'reduce' });
 

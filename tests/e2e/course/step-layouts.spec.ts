@@ -6,7 +6,7 @@ import { expect, open } from '../support/app-test.ts';
 import { sectionIsOpen } from '../support/learner.ts';
 import { findStep, goToStep, usedActions } from '../support/open-step.ts';
 import { stepIsReady } from '../support/steps.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 

@@ -7,13 +7,13 @@ import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
 import { expect, open } from '../support/app-test.ts';
-import { flawsOfFrame, LAPTOP, TABLET } from '../support/frame.ts';
+import { flawsOfFrame, LAPTOP, TABLET } from '#tests/e2e/support/wide-layout.ts';
 import { atStep, sectionIsOpen } from '../support/learner.ts';
 import { coreSection, goToStep, hasThreeOptions, openStep, sectionsInSteps } from '../support/open-step.ts';
 import { answerStep, awaitedIn, enterAnswer, flawsOfStep, stepIsReady, tryAgain, verdictOf } from '../support/steps.ts';
 import { overflow, resize } from '../support/overflow.ts';
 import { walk } from '../support/walk.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { button } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });

@@ -4,7 +4,7 @@ import { expect, open, test } from '../support/app-test.ts';
 import { moduleContent } from '../support/course.ts';
 import { atStep } from '../support/learner.ts';
 import { button } from '../support/own-cards.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 

@@ -13,7 +13,7 @@ import {
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
 import { decksRelease, lastRelease, levelsRelease, stepsRelease, thisVersion } from '../support/builds.ts';
 import { serveReplaceable } from '../support/replaceable-site.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 import { olderReleases } from '../support/release-tags.ts';
 
 test.skip(

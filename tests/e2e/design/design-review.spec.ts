@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, open, test } from '../support/app-test.ts';
 import { conceptPages } from '../support/course.ts';
-import { expectFocusOn } from '../support/heard.ts';
+import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 

@@ -2,7 +2,7 @@
 import { watchToEnd } from '#tools/screenshots/design-scenes.ts';
 import { press } from '#tools/screenshots/scene.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { expectAnnounced } from '../support/heard.ts';
+import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 360, height: 740 } });
 

@@ -6,7 +6,7 @@ import { watchToEnd } from '#tools/screenshots/design-scenes.ts';
 import { press } from '#tools/screenshots/scene.ts';
 import { expect, installed, open, started, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
-import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
+import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { readSection } from '../support/learner.ts';
 import { walk } from '../support/walk.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { serve } from '#build/serve.mjs';
 import { expect, installed, open, test } from '../support/app-test.ts';
 import { startScript, thisVersion, thisVersionBelow } from '../support/builds.ts';
-import { releaseServiceWorker } from '../support/late-worker.ts';
+import { releaseServiceWorker } from '#tests/e2e/support/hold-service-worker.ts';
 
 test('Quorum does not affect other projects on the same host, and two deployments of Quorum have separate logs', async ({
   page,

@@ -2,9 +2,9 @@
 import { openPuzzle } from '../support/puzzle-player.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
 import { takeCheckMissingOne } from '../support/check-taker.ts';
-import { fixDraws } from '../support/fixed-draw.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
 import { answerHook, gradeCard, openReview, readSection } from '../support/learner.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 
 // Browsers trust localhost, so the same server gets another name.
 test.use({

@@ -12,8 +12,8 @@ import { gradeCard, openReview } from '../support/learner.ts';
 import { overflow } from '../support/overflow.ts';
 import { addresses } from '../support/routes.ts';
 import { restoreStudiedWeeks, storeStudiedWeeks } from '../support/studied-weeks.ts';
-import { allowServiceWorker } from '../support/late-worker.ts';
-import { troubleOn } from '../support/trouble.ts';
+import { allowServiceWorker } from '#tests/e2e/support/hold-service-worker.ts';
+import { troubleOn } from '#tests/e2e/support/page-errors.ts';
 
 test.beforeEach(({ context }) => allowServiceWorker(context));
 

@@ -6,7 +6,7 @@ import { expect, installed, open, started, test } from '../support/app-test.ts';
 import { thisVersionBelow } from '../support/builds.ts';
 import { answerHook, gradeCard, openCard, readSection } from '../support/learner.ts';
 import { keptFiles } from '../support/replaceable-site.ts';
-import { troubleOn } from '../support/trouble.ts';
+import { troubleOn } from '#tests/e2e/support/page-errors.ts';
 
 const { base } = thisVersionBelow;
 

@@ -9,7 +9,7 @@ import { expect, firstMorning, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
 import { overflow } from '../support/overflow.ts';
 import { button } from '../support/own-cards.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 import { exchange, join } from '../support/syncing.ts';
 import { olderReleases } from '../support/release-tags.ts';
 

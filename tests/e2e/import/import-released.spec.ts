@@ -15,7 +15,7 @@ import { test } from '../support/devices-test.ts';
 import { gradeCard } from '../support/learner.ts';
 import { button, openCard, saveCard, side } from '../support/own-cards.ts';
 import { olderReleases } from '../support/release-tags.ts';
-import { storedRows } from '../support/stored.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 import { exchange, join } from '../support/syncing.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });

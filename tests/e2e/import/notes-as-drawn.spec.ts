@@ -3,7 +3,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { sheetOf } from '#study/card-files/css-rules.ts';
 import { htmlSide, inOneMarkup } from '#study/card-files/sides.ts';
 import { emptyCardText } from '#content/own-cards/own-card.ts';
-import { openJudge } from '../support/drawn-lines.ts';
+import { openJudge } from '#tests/e2e/support/rendered-lines.ts';
 import { NOTE_STYLES, randomNotes } from '../support/random-notes.ts';
 
 test.use({ deviceScaleFactor: 1, isMobile: false });

@@ -1,6 +1,6 @@
 /** A run of the lab, played again with one change. */
 import { expect, open, test } from '../support/app-test.ts';
-import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
+import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { labNode } from '../support/lab.ts';
 import { button } from '../support/own-cards.ts';
 

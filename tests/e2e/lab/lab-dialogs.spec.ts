@@ -1,7 +1,7 @@
 /** The dialogs of a node and of the messages are not modal. Apart from the count of restyled elements, all of this also holds for modal ones. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
+import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { labNode } from '../support/lab.ts';
 import { button } from '../support/own-cards.ts';
 

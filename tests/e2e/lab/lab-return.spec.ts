@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { labNode, tapNode } from '../support/lab.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 

@@ -1,7 +1,7 @@
 /** A dialog on a laptop whose scrollbars take up room. */
 import { expect, test } from '../support/app-test.ts';
 import { nextFrame, openArticle } from '../support/article.ts';
-import { LAPTOP } from '../support/frame.ts';
+import { LAPTOP } from '#tests/e2e/support/wide-layout.ts';
 
 test.use({
   viewport: LAPTOP,

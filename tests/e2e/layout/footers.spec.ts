@@ -1,7 +1,7 @@
 /** Answering never moves or restyles a footer's secondary actions, and their labels fit. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { LAPTOP } from '../support/frame.ts';
+import { LAPTOP } from '#tests/e2e/support/wide-layout.ts';
 import { openStep, usedActions } from '../support/open-step.ts';
 import { playOutage } from '../support/outage.ts';
 

@@ -1,7 +1,7 @@
 /** Resizing or rotating keeps the learner's place, and whatever is open. */
 import type { Locator, Page, ViewportSize } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { LAPTOP, TABLET } from '../support/frame.ts';
+import { LAPTOP, TABLET } from '#tests/e2e/support/wide-layout.ts';
 import { openStep } from '../support/open-step.ts';
 import { verdictOf } from '../support/steps.ts';
 

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { checkBank } from '../support/course.ts';
-import { expectFocusOn } from '../support/heard.ts';
+import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { askOnly } from '../support/one-question.ts';
 import { beginCard, button } from '../support/own-cards.ts';
 

@@ -5,7 +5,7 @@ import { expect, open } from '../support/app-test.ts';
 import { conceptPages } from '../support/course.ts';
 import { openStep } from '../support/open-step.ts';
 import { answerStep, verdictOf } from '../support/steps.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 740, height: 360 } });
 

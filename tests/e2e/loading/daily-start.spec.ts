@@ -1,7 +1,7 @@
 /** The installed app opens on Today, and the way from there to the first card must stay short. */
 import type { Page } from '@playwright/test';
 import { expect, installed, open, test } from '../support/app-test.ts';
-import { looksOf } from '../support/looks.ts';
+import { looksOf } from '#tests/e2e/support/element-styles.ts';
 import { restoreStudiedWeeks, storeStudiedWeeks } from '../support/studied-weeks.ts';
 
 test('the installed app has the learner’s settings at once, and requests its way to the first card in one wave', async ({

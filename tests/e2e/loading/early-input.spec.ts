@@ -7,7 +7,7 @@ import { expect, started, test } from '../support/app-test.ts';
 import { optionsIn } from '../support/article.ts';
 import { thisVersion } from '../support/builds.ts';
 import { addresses } from '../support/routes.ts';
-import { storedRows } from '../support/stored.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 import { firstAnswer } from '../support/first-question.ts';
 import { findStep } from '../support/open-step.ts';
 import { enterAnswer } from '../support/steps.ts';

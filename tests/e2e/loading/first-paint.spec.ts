@@ -1,6 +1,6 @@
 /** Before the app starts, a page has only the styles that it contains itself, and it must already look right. */
 import { expect, open, test } from '../support/app-test.ts';
-import { looksOf } from '../support/looks.ts';
+import { looksOf } from '#tests/e2e/support/element-styles.ts';
 import { addresses } from '../support/routes.ts';
 import { firstAnswer } from '../support/first-question.ts';
 

@@ -1,9 +1,9 @@
 /** On a busy phone, a screen or the learner can be faster than the next frame. The result must be the same. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { expectAnnounced } from '../support/heard.ts';
+import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 import { focusedSide, sectionIsOpen } from '../support/learner.ts';
-import { holdLog, stored } from '../support/stored.ts';
+import { holdLog, stored } from '#tests/e2e/support/database.ts';
 import { storeStudiedWeeks } from '../support/studied-weeks.ts';
 import { firstAnswer } from '../support/first-question.ts';
 

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
-import { expectAnnounced } from '../support/heard.ts';
-import { test } from '../support/looking-test.ts';
+import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 const scrolled = (page: Page) => page.evaluate(() => Math.round(scrollY));
 

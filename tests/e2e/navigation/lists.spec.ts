@@ -3,7 +3,7 @@ import type { JSHandle, Locator, Page } from '@playwright/test';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { expect, open } from '../support/app-test.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 360, height: 500 }, reducedMotion: 'reduce' });
 

@@ -1,6 +1,6 @@
 /** A learner looks for words that the course does not have. */
 import { expect, open, test } from '../support/app-test.ts';
-import { expectAnnounced } from '../support/heard.ts';
+import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 import { overflow } from '../support/overflow.ts';
 import { beginCard, saveCard } from '../support/own-cards.ts';
 

@@ -5,7 +5,7 @@ import { violationsOn } from '../support/axe.ts';
 import { action, flawsOfBoard, machine, reachOf, tapFault, tapMachine, tapMessage } from '../support/board.ts';
 import { press, tabTo } from '../support/keyboard.ts';
 import { expectMoves, openPuzzle, openRound } from '../support/puzzle-player.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { button } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });

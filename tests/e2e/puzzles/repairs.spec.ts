@@ -4,7 +4,7 @@ import { expect, open } from '../support/app-test.ts';
 import { brokenFacts } from '../support/board.ts';
 import { roundOf } from '../support/course.ts';
 import { claimRightly, openRound } from '../support/puzzle-player.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { button } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });

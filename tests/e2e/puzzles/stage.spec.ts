@@ -4,11 +4,11 @@ import type { Page } from '@playwright/test';
 import type { Step } from '#content/lessons/step.ts';
 import { expect, open } from '../support/app-test.ts';
 import { action, flawsOfBoard, reachOf, shapeOfFacts } from '../support/board.ts';
-import { expectAnnounced } from '../support/heard.ts';
+import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 import { press, tabTo } from '../support/keyboard.ts';
 import { openStep } from '../support/open-step.ts';
 import { verdictOf } from '../support/steps.ts';
-import { test } from '../support/looking-test.ts';
+import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { button } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });

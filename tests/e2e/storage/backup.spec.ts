@@ -4,10 +4,10 @@ import { appStarted, logCopied } from '#tests/support/browser.ts';
 import { CONCEPT_CARDS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
-import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
+import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { counter, gradeCard, openReview } from '../support/learner.ts';
 import { olderReleases } from '../support/release-tags.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 import { expireFirstShare, refuseSharing } from '../support/sharing.ts';
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 

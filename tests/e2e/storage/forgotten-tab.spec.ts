@@ -6,7 +6,7 @@ import { action, tapMessage } from '../support/board.ts';
 import { answerItem, openItem } from '../support/check-taker.ts';
 import { counter, gradeCard, openCard, openReview, showAnswer } from '../support/learner.ts';
 import { button } from '../support/own-cards.ts';
-import { stored, storedRows } from '../support/stored.ts';
+import { stored, storedRows } from '#tests/e2e/support/database.ts';
 import { storeStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ serviceWorkers: 'block' });

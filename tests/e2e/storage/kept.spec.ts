@@ -4,10 +4,10 @@ import type { Item } from '#content/questions/item.ts';
 import { expect, installed, open, started, test } from '../support/app-test.ts';
 import { newerDatabase, startScript, thisVersion } from '../support/builds.ts';
 import { answerItem, itemsLeft } from '../support/check-taker.ts';
-import { fixDraws } from '../support/fixed-draw.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
 import { showAnswer } from '../support/learner.ts';
 import { lookForUpdate, runningScript, serveReplaceable, updatePrompt } from '../support/replaceable-site.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 
 const kinds = async (page: Page) => (await stored(page)).events.map(({ kind }) => kind);
 

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { textOf, type WritingKind } from '#study/progress/writing/writing.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { overflow } from '../support/overflow.ts';
-import { storedRows } from '../support/stored.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 

@@ -5,11 +5,11 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import { withSubstitutes } from '#study/assessment/check-attempt.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { createLearner } from '#tests/support/learner.ts';
+import { createLearner } from '#tests/support/scripted-learner.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
 import { answerItem } from '../support/check-taker.ts';
 import { checkBank } from '../support/course.ts';
-import { storedRows } from '../support/stored.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 

@@ -5,7 +5,7 @@ import { expect, open, started, test } from '../support/app-test.ts';
 import { counter, gradeButton, gradeCard, openCard, openReview, showAnswer } from '../support/learner.ts';
 import { createProfile } from '../support/profile.ts';
 import { restoreStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 import { firstAnswer } from '../support/first-question.ts';
 
 /** Opens a version of the database on a page without the app, and keeps it open as a frozen tab would. */

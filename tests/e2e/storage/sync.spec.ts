@@ -5,7 +5,7 @@ import { type FakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { expect, installed, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
 import { gradeCard, openReview } from '../support/learner.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 import { storeStudiedWeeks, studiedBackup, studiedMorning } from '../support/studied-weeks.ts';
 import { enterAccess, join, renameReview, shownCode, status, syncNow } from '../support/syncing.ts';
 

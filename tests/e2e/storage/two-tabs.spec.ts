@@ -2,7 +2,7 @@
 import { expect, installed, open, test } from '../support/app-test.ts';
 import { counter, gradeCard, openCard, openReview, place, sectionIsOpen, turnPage } from '../support/learner.ts';
 import { storeStudiedWeeks } from '../support/studied-weeks.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 
 test('a grade in one tab moves the counter in the other tab at once', async ({ page, context, site }) => {
   await storeStudiedWeeks(page, site.url);

@@ -4,7 +4,7 @@ import { databaseVersion } from '#device/storage/database.ts';
 import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
 import { eventAfter } from '#tests/support/histories.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 
 const events = [eventAfter([], 'phone', { kind: 'conceptKept', concept: 'lease' }, 0)];
 

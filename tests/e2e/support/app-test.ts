@@ -2,7 +2,7 @@
 import { test as base, type Page } from '@playwright/test';
 import { serve, type ServedSite } from '#build/serve.mjs';
 import { thisVersion } from './builds.ts';
-import { holdServiceWorker, releaseServiceWorker } from './late-worker.ts';
+import { holdServiceWorker, releaseServiceWorker } from './hold-service-worker.ts';
 
 export { expect } from '@playwright/test';
 /** Paths must not start with a slash, so that they stay below the base path. */

@@ -3,7 +3,7 @@ import { h, render } from 'preact';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { sidesOf } from '#content/own-cards/own-card-sides.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
-import { loadFormatting, OwnText } from '#view/features/cards/own-text.tsx';
+import { loadFormatting, OwnText } from '#view/features/cards/own-card-side.tsx';
 import '#view/ui/styles/base.css';
 
 export type Shown = { readonly html: string; readonly css: string } | { readonly text: CardText };

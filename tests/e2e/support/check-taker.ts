@@ -3,12 +3,12 @@ import { expect, type Page } from '@playwright/test';
 import { mark } from '#study/assessment/mark.ts';
 import type { AnswerForms } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
-import { drillHead, parseDrillId } from '#study/assessment/drill-head.ts';
-import { drillOf } from '#study/drills/drill-of.ts';
+import { drillHead, parseDrillId } from '#study/assessment/drill-metadata.ts';
+import { drillOf } from '#study/drills/build-drill.ts';
 import { responseTo } from '#tests/support/responses.ts';
 import { checkBank } from './course.ts';
-import { expectFocusOn } from './heard.ts';
-import { storedRows } from './stored.ts';
+import { expectFocusOn } from './announcements.ts';
+import { storedRows } from './database.ts';
 
 type Sureness = 'Guess' | 'Think so' | 'Sure';
 

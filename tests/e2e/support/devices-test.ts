@@ -1,7 +1,7 @@
 /** Extends the app's `test` with a storage to sync through and with further devices, which end with the test. */
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { codeOf, newKey } from '#device/services/sync/pairing-code.ts';
+import { codeOf, newKey } from '#device/services/sync/sync-code.ts';
 import { lacksHistory, siteOfCommit } from '#tests/support/other-commits.ts';
 import { startFakeGitHub, type FakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { test as base } from './app-test.ts';

@@ -4,8 +4,8 @@ import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
 import { open } from './app-test.ts';
 import { readArticle } from './article.ts';
 import { firstAnswer } from './first-question.ts';
-import { expectAnnounced, expectFocusOn } from './heard.ts';
-import { storedGrades } from './stored.ts';
+import { expectAnnounced, expectFocusOn } from './announcements.ts';
+import { storedGrades } from './database.ts';
 
 const firstSection = 'learn/5.1/two-machines-is-enough/';
 

@@ -6,7 +6,7 @@ import { openApp } from '#tests/support/browser.ts';
 import { press } from './keyboard.ts';
 import type { Claim } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { sharedText, shareRun } from '#simulation/puzzles/share-link.ts';
+import { sharedText, shareRun } from '#simulation/puzzles/shared-run.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { serve, type ServedSite } from '#build/serve.mjs';
 import { startScript, type Build } from './builds.ts';
-import { releaseServiceWorker } from './late-worker.ts';
+import { releaseServiceWorker } from './hold-service-worker.ts';
 
 /** Where an answer stops: before anything is sent, or after its headers and its first byte. */
 type Stall = 'beforeHeaders' | 'inBody';

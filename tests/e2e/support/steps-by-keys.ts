@@ -1,6 +1,6 @@
 /** Answers steps with keys alone, first wrongly and then rightly, whatever their action is. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Reader } from '#authoring/action-for-authors.ts';
+import type { Reader } from '#authoring/action-authoring.ts';
 import { actionOf } from '#authoring/actions.ts';
 import { rulesOf } from '#content/actions/actions.ts';
 import type { Step } from '#content/lessons/step.ts';

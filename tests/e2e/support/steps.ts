@@ -1,6 +1,6 @@
 /** Works through the steps of a section, and says what is wrong with how a step looks. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Reader } from '#authoring/action-for-authors.ts';
+import type { Reader } from '#authoring/action-authoring.ts';
 import { actionOf } from '#authoring/actions.ts';
 import { rulesOf } from '#content/actions/actions.ts';
 import { isJudged } from '#content/lessons/step-answers.ts';

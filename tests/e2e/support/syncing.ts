@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { accessFieldsOf } from '#device/services/sync/access-fields.ts';
 import type { RemoteAccess } from '#device/sync/pairing.ts';
 import { open } from './app-test.ts';
-import { stored } from './stored.ts';
+import { stored } from './database.ts';
 
 const kinds = {
   github: 'GitHub repository',

@@ -4,7 +4,7 @@ import { ankiPackage, FIRST_DAY } from '#tests/support/anki-packages.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
 import { counter, gradeCard, openReview } from '../support/learner.ts';
 import { button } from '../support/own-cards.ts';
-import { storedRows } from '../support/stored.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 
 test.use({ serviceWorkers: 'block' });
 

@@ -5,7 +5,7 @@ import { deck, moduleContent } from '../support/course.ts';
 import { focusedSide, gradeCard, openReview, showAnswer } from '../support/learner.ts';
 import { overflow } from '../support/overflow.ts';
 import { button } from '../support/own-cards.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 

@@ -8,7 +8,7 @@ import { plainText } from '#content/text/markup.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
 import { answerItem, canBeMissed, itemsLeft } from '../support/check-taker.ts';
 import { conceptPages, courseModules, moduleContent } from '../support/course.ts';
-import { fixDraws } from '../support/fixed-draw.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
 import { answerHook, sectionIsOpen, savedEnding } from '../support/learner.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });

@@ -1,11 +1,11 @@
 /** A returning learner finds Today in the first paint, as the last visit has drawn it, and only while that is true. */
 import type { Page } from '@playwright/test';
-import { codeOf, newKey } from '#device/services/sync/pairing-code.ts';
+import { codeOf, newKey } from '#device/services/sync/sync-code.ts';
 import { daysRemembered } from '#tests/support/browser.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { expect, installed, open, started, test } from '../support/app-test.ts';
 import { gradeCard, openCard, openReview, reviewAll } from '../support/learner.ts';
-import { looksOf } from '../support/looks.ts';
+import { looksOf } from '#tests/e2e/support/element-styles.ts';
 import { restoreStudiedWeeks, storeStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
 import { join, syncNow } from '../support/syncing.ts';
 

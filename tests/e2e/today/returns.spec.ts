@@ -8,7 +8,7 @@ import { openArticle, scrollToId } from '../support/article.ts';
 import { deeperSections, moduleContent } from '../support/course.ts';
 import { readSection, gradeCard } from '../support/learner.ts';
 import { button } from '../support/own-cards.ts';
-import { storedRows } from '../support/stored.ts';
+import { storedRows } from '#tests/e2e/support/database.ts';
 import { chooseWeekly, restoreFinished } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, installed, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
-import { allowServiceWorker } from '../support/late-worker.ts';
+import { allowServiceWorker } from '#tests/e2e/support/hold-service-worker.ts';
 import { keptFiles, serveReplaceable } from '../support/replaceable-site.ts';
 
 test.beforeEach(({ context }) => allowServiceWorker(context));

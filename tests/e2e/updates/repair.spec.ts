@@ -8,8 +8,8 @@ import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { expect, installed, open, started, test } from '../support/app-test.ts';
 import { nextVersion, startScript, thisVersion } from '../support/builds.ts';
-import { stored } from '../support/stored.ts';
-import { allowServiceWorker, wantWorker } from '../support/late-worker.ts';
+import { stored } from '#tests/e2e/support/database.ts';
+import { allowServiceWorker, wantWorker } from '#tests/e2e/support/hold-service-worker.ts';
 
 test.beforeEach(({ context }) => allowServiceWorker(context));
 

@@ -6,7 +6,7 @@ import { expect, installed, open, started } from '../support/app-test.ts';
 import { lastRelease, nextVersion, plainTextRelease, startScript, thisVersion } from '../support/builds.ts';
 import type { Build } from '../support/builds.ts';
 import { answerItem, itemsLeft, openItem } from '../support/check-taker.ts';
-import { fixDraws } from '../support/fixed-draw.ts';
+import { fixDraws } from '#tests/e2e/support/fixed-seed.ts';
 import {
   isWaiting,
   keptFiles,
@@ -16,7 +16,7 @@ import {
   updatePrompt,
   type ReplaceableSite,
 } from '../support/replaceable-site.ts';
-import { stored } from '../support/stored.ts';
+import { stored } from '#tests/e2e/support/database.ts';
 import { delaySwitch, idleWorkDone, sentMessages, test } from '../support/update-test.ts';
 import { olderReleases } from '../support/release-tags.ts';
 

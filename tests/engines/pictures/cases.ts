@@ -8,7 +8,7 @@ import { claimBoard } from '#view/figures/play/claim-board.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 import { mainRounds, standInOf } from '#view/screens/puzzles/round-to-open.ts';
 import { deeperSections, moduleContent, puzzlesOf } from '../../e2e/support/course.ts';
-import { type NamedPart, namedParts } from './named-parts.ts';
+import { type NamedPart, namedParts } from './target-locations.ts';
 
 export const modules: readonly string[] = ['5.1', '5.2', '5.3'];
 

@@ -9,9 +9,9 @@ import { flawsOfOpenStep } from '../../e2e/support/steps.ts';
 import { oneOfEachKind } from '../../e2e/support/walk.ts';
 import type { Device } from '../device.ts';
 import { test } from '../engine-test.ts';
-import type { Screen } from '../screen.ts';
+import type { Screen } from '../screen-driver.ts';
 import { type ClaimCase, claimsIn, modules, type StepCase, stepsIn } from './cases.ts';
-import { misplacedClaims, misplacedTargets, unstruckCells } from './flaws.ts';
+import { misplacedClaims, misplacedTargets, unstruckCells } from './layout-issues.ts';
 
 type Photograph = (name: string) => Promise<void>;
 

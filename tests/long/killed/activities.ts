@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { eventId } from '#study/progress/log/order.ts';
+import { eventId } from '#study/progress/log/event-order.ts';
 import { isKnown } from '#study/progress/projections/subjects.ts';
 import { writeBackup } from '#device/storage/backup-text.ts';
 import { expect, installed, started } from '../../e2e/support/app-test.ts';
@@ -10,9 +10,9 @@ import { startScript, type Build } from '../../e2e/support/builds.ts';
 import { moduleContent } from '../../e2e/support/course.ts';
 import { openCard } from '../../e2e/support/learner.ts';
 import { lookForUpdate, runningScript, updatePrompt } from '../../e2e/support/replaceable-site.ts';
-import { rowsOf, type Stored } from '../../e2e/support/stored.ts';
+import { rowsOf, type Stored } from '#tests/e2e/support/database.ts';
 import { studiedBackup, studiedMorning } from '../../e2e/support/studied-weeks.ts';
-import { hurry } from './restless-learner.ts';
+import { hurry } from './random-input.ts';
 
 /** What an activity can use between two kills. */
 export interface Sitting {

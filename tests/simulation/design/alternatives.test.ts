@@ -4,8 +4,8 @@ import { answersFor } from '#simulation/design/answers.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { ranked } from '#simulation/design/risks.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
-import { listedModel } from './listed-model.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
+import { listedModel } from './fault-list-model.ts';
 
 const setUpOf = (settings: SettingValues, ruledOut: FaultKind[] = []) => ({
   model: listedModel.id,

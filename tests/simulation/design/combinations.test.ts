@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { alternativesFor } from '#simulation/design/alternatives.ts';
-import type { ChangeRule } from '#simulation/design/changes.ts';
+import type { ChangeRule } from '#simulation/design/change-rules.ts';
 import { answersFor } from '#simulation/design/answers.ts';
 import { combinationsFor } from '#simulation/design/combinations.ts';
 import type { SettingCondition } from '#simulation/design/condition.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
-import { listedModel } from './listed-model.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
+import { listedModel } from './fault-list-model.ts';
 
 const rule = (id: string, when: SettingCondition, set: SettingValues, against = ['outage']): ChangeRule => ({
   id,

@@ -1,10 +1,10 @@
 /** How a team operates is a question of the form, and never a comparison. */
 import { expect, test } from 'vitest';
-import { changedSettings, settingsAfter } from '#simulation/design/changes.ts';
+import { changedSettings, settingsAfter } from '#simulation/design/change-rules.ts';
 import { redisModel } from '#simulation/design/models/redis/model.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
 import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { models, offeredSettings, proseOf } from './set-ups.ts';
+import { models, offeredSettings, proseOf } from './configs.ts';
 
 const operating = models.flatMap((model) =>
   model.settings.filter((setting) => setting.operating).map((setting) => ({ model, setting })),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { outage } from '#content/outages/outage.ts';
 import { answersFor } from '#simulation/design/answers.ts';
 import { designModels } from '#simulation/design/catalog.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
 
 /** The model's question about the harm of each report, the kind of fault that struck, and a step that it describes. */
 const reports = {

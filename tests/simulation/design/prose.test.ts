@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { plainText } from '#content/text/markup.ts';
-import { settingsAfter } from '#simulation/design/changes.ts';
+import { settingsAfter } from '#simulation/design/change-rules.ts';
 import { holds } from '#simulation/design/condition.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
 import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { models, offeredSettings, proseOf } from './set-ups.ts';
+import { models, offeredSettings, proseOf } from './configs.ts';
 
 test.each(models)('every field of $id says how to read its value from a live system', (model) => {
   expect(Object.keys(proseOf(model).lookUp ?? {}).toSorted()).toEqual(model.settings.map(({ id }) => id).toSorted());

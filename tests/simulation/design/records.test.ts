@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { faultsInReplay, predictionFor } from '#authoring/field/designs/prediction.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
 import { records } from '../../support/records.ts';
-import { models } from './set-ups.ts';
+import { models } from './configs.ts';
 
 const modelOf = (wanted: string) =>
   models.find(({ id }) => id === wanted) ?? expect.fail(`There is no model ${wanted}.`);

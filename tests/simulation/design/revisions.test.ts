@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { answersFor } from '#simulation/design/answers.ts';
 import { modelRevisions } from '#simulation/design/revisions.ts';
 import { countOf } from '#simulation/design/risks.ts';
-import { setUpOfFragment } from '#simulation/design/set-up-link.ts';
-import { models } from './set-ups.ts';
+import { setUpOfFragment } from '#simulation/design/config-link.ts';
+import { models } from './configs.ts';
 
 const links = readFileSync('tests/released/samples/design-links.txt', 'utf8').split('\n');
 

@@ -5,11 +5,11 @@ import { holds } from '#simulation/design/condition.ts';
 import { createHarmFinder } from '#simulation/design/harm-finder.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import { countOf, easiestFinding } from '#simulation/design/risks.ts';
-import { setUpFragment } from '#simulation/design/set-up-link.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
+import { setUpFragment } from '#simulation/design/config-link.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
 import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { models, proseOf, sampledSettings } from './set-ups.ts';
+import { models, proseOf, sampledSettings } from './configs.ts';
 
 /** For each field, the answers from the riskiest to the safest for the data. `*` stands for every other answer. */
 const orders: Readonly<Record<string, readonly string[]>> = {

@@ -4,8 +4,8 @@ import { answersFor, faultsNeeded, type DesignAnswer } from '#simulation/design/
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { Scope } from '#simulation/design/harm-finder.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
-import { checkedSettings } from '#simulation/design/settings.ts';
-import { proseOf } from './set-ups.ts';
+import { checkedSettings } from '#simulation/design/model-settings.ts';
+import { proseOf } from './configs.ts';
 
 interface Asked {
   /** The only kinds of fault that the source speaks of. If absent, all. */

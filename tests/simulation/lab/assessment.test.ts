@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { assessmentOf, refusalOf } from '#simulation/lab/assessment.ts';
 import { createLabRun } from '#simulation/lab/lab-run.ts';
-import { healthyNetwork, type LabSettings } from '#simulation/lab/settings.ts';
-import { harmfulRun, movesWithin } from '#simulation/lab/unlucky-run.ts';
+import { healthyNetwork, type LabSettings } from '#simulation/lab/lab-settings.ts';
+import { harmfulRun, movesWithin } from '#simulation/lab/fuzz-run.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import { apply, initialWorld } from '#simulation/simulator/apply.ts';
 import { brokenInvariant } from '#simulation/simulator/checkers/invariants.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import { createLabRun, KEPT } from '#simulation/lab/lab-run.ts';
-import { labSetUp } from '#simulation/lab/lab-set-up.ts';
-import { labWindow } from '#view/screens/lab/lab-window.ts';
+import { labSetUp } from '#simulation/lab/lab-config.ts';
+import { labWindow } from '#view/screens/lab/diagram-window.ts';
 import { momentOf } from '#simulation/lab/moment.ts';
 import { apply } from '#simulation/simulator/apply.ts';
 import { setUpOf } from '#tests/view/screens/lab/open-lab.ts';

@@ -7,13 +7,13 @@ import { createLabRun } from '#simulation/lab/lab-run.ts';
 import { countdownAt, flightsAt, momentOf } from '#simulation/lab/moment.ts';
 import { leaseBarsAt } from '#simulation/lab/pictures/lease-bars.ts';
 import { logGridAt } from '#simulation/lab/pictures/log-grid.ts';
-import { firstSettings, type LabSettings } from '#simulation/lab/settings.ts';
+import { firstSettings, type LabSettings } from '#simulation/lab/lab-settings.ts';
 import { takeTo, type StartedRun } from '#simulation/lab/start-run.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
-import { labWindow } from '#view/screens/lab/lab-window.ts';
+import { labWindow } from '#view/screens/lab/diagram-window.ts';
 import { messagesAt, pillSize } from '#view/screens/lab/stage/drawn-messages.ts';
-import { boxesOf, looksAt } from '#view/screens/lab/stage/node-look.ts';
-import { overlap } from '#view/figures/stage/places.ts';
+import { boxesOf, looksAt } from '#view/screens/lab/stage/node-appearance.ts';
+import { overlap } from '#view/figures/stage/stage-geometry.ts';
 import { setUpOf } from '#tests/view/screens/lab/open-lab.ts';
 
 const file = new URL('../../../content/distributed-systems/what-ifs.json', import.meta.url);

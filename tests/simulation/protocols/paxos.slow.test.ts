@@ -3,7 +3,7 @@ import { chosenValues, highestBallot, paxosEntry, paxosConfig } from '#simulatio
 import { paxos } from '#simulation/protocols/paxos/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
-import { loneNode } from '../../study/drills/lone-node.ts';
+import { loneNode } from '#tests/study/drills/isolated-node.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   SEEDS,

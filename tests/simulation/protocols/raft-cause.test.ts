@@ -1,6 +1,6 @@
 /** The lab may only say what is true of the servers at this moment. */
 import { expect, test } from 'vitest';
-import { causeInRaft } from '#simulation/protocols/raft/cause.ts';
+import { causeInRaft } from '#simulation/protocols/raft/explain-availability.ts';
 import { raftEntry, raftConfig } from '#simulation/protocols/raft/entry.ts';
 import type { Raft } from '#simulation/protocols/raft/messages.ts';
 import { apply, initialWorld } from '#simulation/simulator/apply.ts';

@@ -8,7 +8,7 @@ import { initialWorld, apply } from '#simulation/simulator/apply.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import { loneNode } from '../../study/drills/lone-node.ts';
+import { loneNode } from '#tests/study/drills/isolated-node.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   brokenStory,

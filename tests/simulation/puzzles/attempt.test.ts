@@ -9,7 +9,7 @@ import {
   type Action,
 } from '#simulation/puzzles/attempt.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 

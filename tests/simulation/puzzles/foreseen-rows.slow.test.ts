@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
 import { headingOf } from '#view/figures/stage/fact-rows.ts';
 import { sceneryOfGame } from '#view/figures/stage/scenery.ts';
-import { tagsOf } from '#view/figures/board/tags.ts';
-import { nearMissOf, startOf } from '#simulation/puzzles/start.ts';
+import { tagsOf } from '#view/figures/board/node-tags.ts';
+import { nearMissOf, startOf } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
-import { gameOf, puzzles, rounds } from './written-truths.ts';
+import { gameOf, puzzles, rounds } from './course-rounds.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 
 const GAMES = 20;

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { gameFor, catalogEntries } from '#authoring/loaded-protocols.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { games } from '#simulation/puzzles/games/games.ts';
+import { games } from '#simulation/puzzles/games/game-catalog.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { gameOfShop, playSaid, walk } from './game-of-shop.ts';
+import { gameOfShop, playSaid, walk } from './shop-game.ts';
 
 const errorOf = (system: Partial<PuzzleSystem>) => {
   const game = gameFor({ protocol: 'request-response', ...system });

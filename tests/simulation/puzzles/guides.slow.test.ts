@@ -7,12 +7,12 @@ import type { ProvenRound } from '#content/compiled.ts';
 import { applyAction, beginAttempt, lossIn, type CurrentAttempt } from '#simulation/puzzles/attempt.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import { hintAlong } from '#simulation/puzzles/guide/hint.ts';
-import { choicesIn, offerAt } from '#simulation/puzzles/guide/offer.ts';
+import { choicesIn, offerAt } from '#simulation/puzzles/guide/guided-offer.ts';
 import { endOf } from '#simulation/puzzles/guide/taps.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import { sampleOrWhole, sampleUntilRelease } from '#tests/support/sweep.ts';
-import { gameOf, isSearchedQuickly, puzzles } from './written-truths.ts';
+import { gameOf, isSearchedQuickly, puzzles } from './course-rounds.ts';
 
 const allPlays = puzzles.flatMap((puzzle) =>
   puzzle.rounds.map((written) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { goalParts, isClean, isClaimRight } from '#simulation/puzzles/judge.ts';
-import { gameOfShop, playSaid } from './game-of-shop.ts';
+import { gameOfShop, playSaid } from './shop-game.ts';
 
 const round: Pick<Round, 'parts'> = {
   parts: [

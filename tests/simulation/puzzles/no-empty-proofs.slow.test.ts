@@ -7,12 +7,12 @@ import { catalogEntries } from '#authoring/loaded-protocols.ts';
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
 import { gameOf as gameOfEntry } from '#simulation/puzzles/load-game.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { gameOf, isSearchedQuickly, rounds } from './written-truths.ts';
+import { gameOf, isSearchedQuickly, rounds } from './course-rounds.ts';
 
 interface Control {
   /** What the system is there for, or the nearest thing to the goal that it can do. */

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { boardMoves } from '#simulation/puzzles/board-moves.ts';
 import { distinctLabel } from '#view/figures/board/chips.ts';
-import { tagsOf } from '#view/figures/board/tags.ts';
+import { tagsOf } from '#view/figures/board/node-tags.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { liveText, testOf } from '#simulation/puzzles/condition.ts';
+import { liveText, testOf } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { gameOf, puzzles, rounds } from './written-truths.ts';
+import { gameOf, puzzles, rounds } from './course-rounds.ts';
 import { budgetIn, faultsOf, timersLeft } from '#view/figures/timeline/budgets.ts';
 import { FAULTS } from '#view/figures/timeline/faults.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { offerAt } from '#simulation/puzzles/guide/offer.ts';
+import { offerAt } from '#simulation/puzzles/guide/guided-offer.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
-import { gameOfShop, playSaid } from './game-of-shop.ts';
+import { gameOfShop, playSaid } from './shop-game.ts';
 
 const delivery = 'Customer’s request to pay 20 (try 1) reaches Shop';
 

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { goalParts } from '#simulation/puzzles/judge.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { isPinned } from '#tests/support/pinned-course.ts';
-import { gameOf, puzzles as allPuzzles } from './written-truths.ts';
+import { gameOf, puzzles as allPuzzles } from './course-rounds.ts';
 
 const puzzles = allPuzzles.filter(({ id }) => isPinned(id));
 const rounds = puzzles.flatMap((puzzle) => puzzle.rounds);

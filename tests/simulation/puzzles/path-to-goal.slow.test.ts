@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
 import { MOST_STATES } from '#simulation/puzzles/prove.ts';
 import { pathToGoalInSlices, type PathToGoal } from '#simulation/puzzles/path-to-goal.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { walk } from './game-of-shop.ts';
-import { gameOf, rounds } from './written-truths.ts';
+import { walk } from './shop-game.ts';
+import { gameOf, rounds } from './course-rounds.ts';
 
 function pathToGoal(game: Game, goal: Condition, made: readonly number[], limit = MOST_STATES): PathToGoal {
   const steps = pathToGoalInSlices(game, goal, made, { limit });

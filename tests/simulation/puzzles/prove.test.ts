@@ -5,7 +5,7 @@ import { gameFor } from '#authoring/loaded-protocols.ts';
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { Round, Trap } from '#content/puzzles/puzzle.ts';
 import { MOST_STATES, moveSentences, reaches } from '#simulation/puzzles/prove.ts';
-import { gameOfShop, shop } from './game-of-shop.ts';
+import { gameOfShop, shop } from './shop-game.ts';
 
 const charged: Condition = { atLeast: 1, of: 'charges' };
 const round = (goal: Condition, traps: readonly Trap[] = []): Round => ({

@@ -6,14 +6,14 @@ import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { boardMoves } from '#simulation/puzzles/board-moves.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
-import { BEYOND_LIMITS, withRefusals } from '#simulation/puzzles/refusals.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
+import { BEYOND_LIMITS, withRefusals } from '#simulation/puzzles/forbidden-moves.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { randomFrom } from '#base/random.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { gameOf, rounds } from './written-truths.ts';
+import { gameOf, rounds } from './course-rounds.ts';
 
 const WALKS = 36;
 const WALK_MOVES = 25;

@@ -4,9 +4,9 @@ import { proveRound } from '#authoring/prove/prove-round.ts';
 import { repairedSystem, repairsOf } from '#content/puzzles/repair.ts';
 import { MOST_STATES, reaches } from '#simulation/puzzles/prove.ts';
 import { pathToGoalInSlices } from '#simulation/puzzles/path-to-goal.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { gameOf, concepts, isSearchedQuickly, puzzles, rounds } from './written-truths.ts';
+import { gameOf, concepts, isSearchedQuickly, puzzles, rounds } from './course-rounds.ts';
 
 describe('a search confirms the stored proof of each puzzle:', () => {
   test.each(sampleUntilRelease(rounds, 24, ([, , round]) => isSearchedQuickly(round)))('%s / %s', (_, _id, round) => {

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { withSharedGuide } from '#authoring/shared-guide.ts';
 import type { ProvenRound } from '#content/compiled.ts';
 import { beginAttempt, lossIn } from '#simulation/puzzles/attempt.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
 import { goalParts } from '#simulation/puzzles/judge.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
-import { playSaid } from './game-of-shop.ts';
-import { gameOf, puzzles } from './written-truths.ts';
+import { playSaid } from './shop-game.ts';
+import { gameOf, puzzles } from './course-rounds.ts';
 
 const rounds = puzzles.flatMap((puzzle) => puzzle.rounds.map((round) => withSharedGuide(round, puzzle) as ProvenRound));
 

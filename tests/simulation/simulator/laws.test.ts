@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { apply, initialWorld } from '#simulation/simulator/apply.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { createKeys } from '#simulation/simulator/keys.ts';
+import { createKeys } from '#simulation/simulator/world-keys.ts';
 import { moves } from '#simulation/simulator/moves.ts';
 import { backTo, indexesOf, play, replayAll, startReplay, lastState } from '#simulation/simulator/replay.ts';
 import type { Move } from '#simulation/simulator/move.ts';

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { arrangeParts } from '#study/assessment/arrange-parts.ts';
+import { arrangeParts } from '#study/assessment/arrange-choices.ts';
 import { refersToOthers } from '#study/assessment/last-options.ts';
 import { compiledContent } from '#build/compiled-content.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import { families } from '#study/drills/catalog.ts';
-import { levels } from '#study/assessment/drill-head.ts';
+import { levels } from '#study/assessment/drill-metadata.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 import { root } from '#tests/support/built-site.ts';
 

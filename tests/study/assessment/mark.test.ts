@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mark } from '#study/assessment/mark.ts';
-import type { Response } from '#study/assessment/kinds.ts';
+import type { Response } from '#study/assessment/item-kinds.ts';
 import { samples } from './sample-items.ts';
 
 function check(response: Response, score: number): void {

@@ -1,5 +1,5 @@
 import type { ItemKind } from '#study/assessment/item-rules.ts';
-import { forAuthors } from '#study/assessment/kinds.ts';
+import { forAuthors } from '#study/assessment/item-kinds.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';
 

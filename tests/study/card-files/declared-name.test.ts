@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sharedFile } from '#study/card-files/shared-file.ts';
+import { sharedFile } from '#study/card-files/anki-text-export.ts';
 import { ankiPackage } from '#tests/support/anki-packages.ts';
 import { readChosen } from '#tests/support/card-files.ts';
 import { readBytes } from '#tests/support/read-package.ts';

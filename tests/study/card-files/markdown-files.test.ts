@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isMarkdown } from '#study/card-files/markdown/is-markdown.ts';
 import { readMarkdown } from '#study/card-files/markdown/markdown-cards.ts';
-import { markdownStyles } from '#study/card-files/markdown/styles.ts';
+import { markdownStyles } from '#study/card-files/markdown/card-styles.ts';
 import { markdownIn } from '#tests/support/card-files.ts';
 
 const ID = 'a'.repeat(32);

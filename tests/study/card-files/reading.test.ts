@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readTable } from '#study/card-files/table.ts';
+import { readTable } from '#study/card-files/card-table.ts';
 import { partsOfText } from '#content/own-cards/own-card.ts';
 import { cardsIn } from '#tests/support/card-files.ts';
 

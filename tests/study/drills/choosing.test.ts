@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { drawMixed } from '#study/assessment/mixed-draw.ts';
 import type { FamilySummary } from '#content/compiled.ts';
-import { drillAfterMiss, drillHead, parseDrillId } from '#study/assessment/drill-head.ts';
+import { drillAfterMiss, drillHead, parseDrillId } from '#study/assessment/drill-metadata.ts';
 import { nextLevel, type DrillAnswer } from '#study/drills/next-level.ts';
 import { chooseCardDrill } from '#study/drills/card-drills.ts';
 import { soundFamily } from '#tests/authoring/fixture.ts';

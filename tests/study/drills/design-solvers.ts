@@ -1,5 +1,5 @@
 /** Solves the drills about designs from the rules that the course teaches, without a model and without the stored runs. */
-import { arrangeParts } from '#study/assessment/arrange-parts.ts';
+import { arrangeParts } from '#study/assessment/arrange-choices.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { DrillSetUp } from '#study/drills/designs/subject.ts';
 import type { ChangeCase } from '#study/drills/designs/which-change.ts';

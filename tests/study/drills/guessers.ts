@@ -1,5 +1,5 @@
 /** Ways to answer a drill without reading its question. */
-import { arrangeParts } from '#study/assessment/arrange-parts.ts';
+import { arrangeParts } from '#study/assessment/arrange-choices.ts';
 import type { Item } from '#content/questions/item.ts';
 
 /** A guesser gives each option a rank, and picks those with the highest. */

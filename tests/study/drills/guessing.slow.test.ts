@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { families } from '#study/drills/catalog.ts';
-import { levels } from '#study/assessment/drill-head.ts';
+import { levels } from '#study/assessment/drill-metadata.ts';
 import { sampleOrWhole, sampleUntilRelease } from '#tests/support/sweep.ts';
 import { pointsFromChance } from './guessers.ts';
 import { sampleDrill } from './sample-drill.ts';

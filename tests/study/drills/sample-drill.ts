@@ -1,6 +1,6 @@
 import type { Item } from '#content/questions/item.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
-import { makeDrill } from '#study/drills/drill-of.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
+import { makeDrill } from '#study/drills/build-drill.ts';
 import type { Family } from '#study/drills/family.ts';
 
 const place = { objective: 'an-objective', concept: 'a-concept', card: 'a-card', teaches: 'a-section#a-paragraph' };

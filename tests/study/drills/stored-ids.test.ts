@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { hashText } from '#base/random.ts';
 import { families } from '#study/drills/catalog.ts';
-import { levels } from '#study/assessment/drill-head.ts';
-import { situationOf } from '#study/drills/drill-of.ts';
+import { levels } from '#study/assessment/drill-metadata.ts';
+import { situationOf } from '#study/drills/build-drill.ts';
 import { rightTexts } from './guessers.ts';
 import { sampleDrill } from './sample-drill.ts';
 

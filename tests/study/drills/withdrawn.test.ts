@@ -1,8 +1,8 @@
 /** Fresh drills never approve of an idempotency key in memory, while stored ids keep asking what they asked. */
 import { describe, expect, test } from 'vitest';
-import { drillHead, levels, parseDrillId } from '#study/assessment/drill-head.ts';
+import { drillHead, levels, parseDrillId } from '#study/assessment/drill-metadata.ts';
 import { families } from '#study/drills/catalog.ts';
-import { drillOf, makeDrill } from '#study/drills/drill-of.ts';
+import { drillOf, makeDrill } from '#study/drills/build-drill.ts';
 import { soundFamily } from '#tests/authoring/fixture.ts';
 import { rightTexts } from './guessers.ts';
 import { approvesKeyInMemory } from './key-in-memory.ts';

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
 import { reviewAction } from '#view/features/cards/study-actions.ts';
-import { comingWords } from '#view/features/day/left-words.ts';
+import { comingWords } from '#view/features/day/outlook-text.ts';
 import { hasWeekday } from '#study/planner/deadline-pace.ts';
 import { cardsToStart, deadlineCards } from '#study/planner/new-cards.ts';
 import { reviewOf } from '#study/planner/review.ts';

@@ -1,8 +1,8 @@
 /** The day's plan with a deadline, on the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
-import { formatStepsLeft } from '#view/features/day/deadline-words.ts';
-import { comingWords } from '#view/features/day/left-words.ts';
+import { formatStepsLeft } from '#view/features/day/deadline-text.ts';
+import { comingWords } from '#view/features/day/outlook-text.ts';
 import { cardsToStart } from '#study/planner/new-cards.ts';
 import { queueOf } from '#study/planner/review.ts';
 import { recallProbability } from '#study/scheduling/forgetting-curve.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { wayAfterSection } from '#view/features/day/way-on.tsx';
+import { wayAfterSection } from '#view/features/day/next-action.tsx';
 import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
 import { pinnedContent } from '#tests/support/pinned-course.ts';
 

@@ -1,6 +1,6 @@
 /** The day's plan after a failed check, on the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { stepWords } from '#view/features/day/step-words.ts';
+import { stepWords } from '#view/features/day/task-labels.ts';
 import { pathOfStep } from '#study/progress/course/next-step.ts';
 import { findRetakeTime } from '#study/planner/retake-time.ts';
 import {

@@ -11,7 +11,7 @@ import type { ContentService } from '#device/services/content/content-service.ts
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { createLearner, type Learner } from '#tests/support/learner.ts';
+import { createLearner, type Learner } from '#tests/support/scripted-learner.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { readReview } from '#tests/support/read-review.ts';
 import { valueOf } from '#tests/support/stores.ts';

@@ -6,7 +6,7 @@ import { weekdays } from '#study/progress/log/settings.ts';
 import { lastReviewDay, nextReviewDay } from '#study/planner/rhythm.ts';
 import { studyDayOf } from '#study/scheduling/study-day.ts';
 import { cardGraded, previewGrades, returnWords } from '#device/services/study/grading.ts';
-import { weekdayName } from '#view/features/words/date-words.ts';
+import { weekdayName } from '#view/features/formatting/format-date.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

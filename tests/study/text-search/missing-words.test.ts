@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Findable } from '#study/text-search/findable.ts';
+import type { Findable } from '#study/text-search/search-documents.ts';
 import { hasWord } from '#study/text-search/has-word.ts';
 import { searchCourse } from '#study/text-search/rank.ts';
 import { indexOf } from '#tests/support/course-index.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { answeringPassage } from '#study/text-search/answering-sentence.ts';
-import type { Findable } from '#study/text-search/findable.ts';
+import { answeringPassage } from '#study/text-search/best-passage.ts';
+import type { Findable } from '#study/text-search/search-documents.ts';
 import { searchCourse } from '#study/text-search/rank.ts';
 import { indexOf } from '#tests/support/course-index.ts';
 

@@ -8,7 +8,7 @@ import {
   type RunTask,
   type SyncDependencies,
 } from '#device/services/sync/create-sync.ts';
-import type { SyncSwitch } from '#device/services/sync-switch.ts';
+import type { SyncSwitch } from '#device/services/lazy-sync.ts';
 import { openKnownFiles } from '#device/sync/known-files.ts';
 import { addressOf, type RemoteAccess } from '#device/sync/pairing.ts';
 import type { Remote } from '#device/sync/remote.ts';

@@ -1,7 +1,7 @@
 /** What sync relies on in every kind of storage. It runs against the fake GitHub and the real servers. */
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { LARGEST_DOWNLOAD_BYTES } from '#device/sync/limits.ts';
+import { LARGEST_DOWNLOAD_BYTES } from '#device/sync/sync-limits.ts';
 import { openRemote } from '#device/sync/open-remote.ts';
 import type { RemoteAccess } from '#device/sync/pairing.ts';
 import type { Remote, RemoteFile } from '#device/sync/remote.ts';

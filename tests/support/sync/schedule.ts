@@ -12,7 +12,7 @@ import { textOf } from '#study/progress/writing/writing.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
 import type { RemoteError } from '#device/sync/remote.ts';
-import type { SyncParts } from '#device/sync/sync-parts.ts';
+import type { SyncParts } from '#device/sync/sync-types.ts';
 import { sync } from '#device/sync/sync.ts';
 import { gradeOf } from '../histories.ts';
 import { freshBrowser, valueOf } from '../stores.ts';

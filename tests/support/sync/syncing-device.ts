@@ -8,7 +8,7 @@ import { toBase64 } from '#device/sync/base64.ts';
 import { openKnownFiles } from '#device/sync/known-files.ts';
 import type { Remote } from '#device/sync/remote.ts';
 import { importKey } from '#device/sync/sealing.ts';
-import type { SyncParts } from '#device/sync/sync-parts.ts';
+import type { SyncParts } from '#device/sync/sync-types.ts';
 import { sync } from '#device/sync/sync.ts';
 import { openSyncedLog } from '#device/sync/synced-log.ts';
 import { gradeOf } from '../histories.ts';

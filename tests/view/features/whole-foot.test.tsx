@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, render } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { emptyDraft } from '#view/features/item/draft.ts';
-import { useWholeFoot } from '#view/features/item/use-whole-foot.ts';
+import { emptyDraft } from '#view/features/item/answer-draft.ts';
+import { useWholeFoot } from '#view/features/item/use-reveal-footer.ts';
 
 afterEach(() => {
   cleanup();

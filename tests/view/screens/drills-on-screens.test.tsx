@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { drillOf } from '#study/drills/drill-of.ts';
-import { drillHead, type Level } from '#study/assessment/drill-head.ts';
+import { drillOf } from '#study/drills/build-drill.ts';
+import { drillHead, type Level } from '#study/assessment/drill-metadata.ts';
 import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
 import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
 import { drillScreen } from '#view/screens/practise/drill-screen.tsx';
@@ -19,7 +19,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { readReview } from '#tests/support/read-review.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
-import { wholeQuestion } from '#content/questions/question-words.ts';
+import { wholeQuestion } from '#content/questions/question-text.ts';
 
 const SEED = 4;
 const family = {

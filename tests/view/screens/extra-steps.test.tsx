@@ -2,9 +2,9 @@
 /** What extra steps bring, and where they are offered, outside their lesson. */
 import { act, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { Day } from '#study/planner/day.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import { queueOf } from '#study/planner/review.ts';
-import { studyPlanOf } from '#study/planner/study-plan.ts';
+import { studyPlanOf } from '#study/planner/outlook-input.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { createConceptModel } from '#view/screens/concepts/concept-model.ts';
 import { learnScreen } from '#view/screens/learn/learn-screen.tsx';

@@ -3,12 +3,12 @@
 import { fireEvent, screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { headOf, startAttempt, variantAfter } from '#study/assessment/check-attempt.ts';
-import { drillHead, type Level } from '#study/assessment/drill-head.ts';
+import { drillHead, type Level } from '#study/assessment/drill-metadata.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { drillOf } from '#study/drills/drill-of.ts';
+import { drillOf } from '#study/drills/build-drill.ts';
 import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { draftOf } from '#view/features/item/draft.ts';
+import { draftOf } from '#view/features/item/answer-draft.ts';
 import { createCheckModel } from '#view/screens/check/check-model.ts';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import { SectionQuestions } from '#view/screens/lesson/section-questions.tsx';

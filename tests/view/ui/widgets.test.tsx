@@ -3,11 +3,11 @@ import { fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import { Grades } from '#view/ui/answers/grades.tsx';
+import { Grades } from '#view/ui/answers/grade-buttons.tsx';
 import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import { Rail } from '#view/ui/charts/rail.tsx';
-import { Beads } from '#view/ui/drawing/beads.tsx';
+import { Rail } from '#view/ui/charts/progress-bar.tsx';
+import { Beads } from '#view/ui/drawing/progress-dots.tsx';
 
 test('a disabled button keeps the focus, but does nothing and submits no form', () => {
   const done: string[] = [];

@@ -1,9 +1,9 @@
 import type { Result } from '#base/result.ts';
 import type { BackupSummary } from '#device/storage/backup-text.ts';
-import type { RestoreError, RestoreReport } from '#device/storage/restoring.ts';
+import type { RestoreError, RestoreReport } from '#device/storage/restore-backup.ts';
 
 export type { BackupSummary } from '#device/storage/backup-text.ts';
-export type { RestoreReport } from '#device/storage/restoring.ts';
+export type { RestoreReport } from '#device/storage/restore-backup.ts';
 
 /** Why a backup cannot be saved or restored. */
 export type BackupError = RestoreError;

@@ -4,7 +4,7 @@ import { textOfBackup } from '#device/storage/backup-file.ts';
 import { describeBackup, writeBackup } from '#device/storage/backup-text.ts';
 import { isInterrupted } from '#device/storage/interruptible.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
-import type { RestoreError, RestoreReport } from '#device/storage/restoring.ts';
+import type { RestoreError, RestoreReport } from '#device/storage/restore-backup.ts';
 import type { BackupService } from './backup-service.ts';
 import { courseKeyOf, courseNameOf } from './course-name.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
@@ -46,7 +46,7 @@ export function createBackupService({ progress, clock, content, restoreInWorker 
       if (restored) return restored;
       // Parsing a large backup takes seconds, only for its merge to be rejected.
       if (isInterrupted()) return failed({ kind: 'interrupted' });
-      const { restoreBackup } = await import('#device/storage/restoring.ts');
+      const { restoreBackup } = await import('#device/storage/restore-backup.ts');
       return restoreBackup(progress, file, onProgress);
     },
   };

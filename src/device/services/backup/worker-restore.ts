@@ -1,5 +1,5 @@
 import type { Result } from '#base/result.ts';
-import type { RestoreError, RestoreReport } from '#device/storage/restoring.ts';
+import type { RestoreError, RestoreReport } from '#device/storage/restore-backup.ts';
 import type { RestoreReply, RestoreRequest } from '#device/workers/log-worker.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
 import type { WorkerFor } from '../ask-worker.ts';

@@ -1,7 +1,7 @@
 /** The one file of cards that Quorum writes, for Anki or for a colleague's Quorum. It holds no schedules. */
 import { LARGEST_FILE_BYTES, MOST_CARDS } from '#study/card-files/limits.ts';
 import { noteOf } from '#study/card-files/own-note.ts';
-import { sharedFile, SUSPENDED_TAG } from '#study/card-files/shared-file.ts';
+import { sharedFile, SUSPENDED_TAG } from '#study/card-files/anki-text-export.ts';
 import type { ImageFileNames } from '#study/card-files/side-html.ts';
 import { imageIdsIn } from '#content/own-cards/card-images.ts';
 import type { DeckCard } from '#content/compiled.ts';

@@ -9,7 +9,7 @@ import { isPresent, MARKUP_FIELD, textOf, type Texts, type WritingRow } from '#s
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { changesHoldings, type ImportPlan, type PlannedText, renamesDeck, writtenSchedulesOf } from './import-plan.ts';
-import { mapInSlices } from './pauses.ts';
+import { mapInSlices } from './time-slicing.ts';
 
 type ImportServices = Pick<Services, 'progress' | 'clock'>;
 type Written = Promise<Result<unknown, StorageError>>;

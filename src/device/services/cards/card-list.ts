@@ -1,17 +1,17 @@
 /** Every card of the course and of the learner, with where it stands. This reads all texts, so the daily path avoids it. */
 import { ok, type Result } from '#base/result.ts';
-import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
 import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import { plainText } from '#content/text/markup.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { deckNamesOf } from '#study/progress/decks/deck-naming.ts';
 import { type Import, importsOf, importsWithCards, noImports } from '#study/progress/decks/imports.ts';
-import { compareText } from '#study/progress/log/order.ts';
+import { compareText } from '#study/progress/log/event-order.ts';
 import { IMPORT_FIELD, isPresent, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
-import { mapInSlices } from './pauses.ts';
+import { mapInSlices } from './time-slicing.ts';
 import { ownCardsOf, type StudyCard, shownWords } from './study-card.ts';
 
 export interface ListedCard {

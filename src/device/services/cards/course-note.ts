@@ -1,5 +1,5 @@
 /** Writes a card of the course as a note for Anki, in the learner's wording if there is one. */
-import { BASIC, EDITED_TAG, SUSPENDED_TAG, type AnkiNote } from '#study/card-files/shared-file.ts';
+import { BASIC, EDITED_TAG, SUSPENDED_TAG, type AnkiNote } from '#study/card-files/anki-text-export.ts';
 import { escapedHtml } from '#study/card-files/side-html.ts';
 import type { DeckCard } from '#content/compiled.ts';
 import { parseMarkup, type MarkupNode } from '#content/text/markup.ts';

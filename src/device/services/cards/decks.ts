@@ -4,7 +4,7 @@
  */
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import type { Import } from '#study/progress/decks/imports.ts';
-import { askedCards } from '#study/planner/plan.ts';
+import { askedCards } from '#study/planner/day-plan.ts';
 import type { CardList } from './card-list.ts';
 import { isStarted } from './card-status.ts';
 import type { StudyCard } from './study-card.ts';

@@ -3,7 +3,7 @@ import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import { collectionOf, ownCardsIn } from '#study/planner/collection.ts';
 import { studyDayOf } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
-import { readSettings } from '#device/services/study/settings.ts';
+import { readSettings } from '#device/services/study/read-settings.ts';
 import { noStanding } from '#study/progress/course/standing.ts';
 import { type CardList, listOwnCards } from './card-list.ts';
 

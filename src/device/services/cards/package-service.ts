@@ -1,5 +1,5 @@
 /** Asks the worker that reads Anki's packages. Each request has a worker of its own, whose memory ends with it. */
-import type { PreviewPart } from '#device/workers/import/preview-parts.ts';
+import type { PreviewPart } from '#device/workers/import/preview-chunks.ts';
 import type { PackageAnswers, PackageReply, PackageRequest } from '#device/workers/package-worker.ts';
 import type { PackageError } from '#device/workers/package/archive.ts';
 import type { PackageDeck } from '#device/workers/package/read-package.ts';

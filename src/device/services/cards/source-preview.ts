@@ -2,19 +2,19 @@
 import { failed } from '#base/result.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 import type { Services } from '#device/services/services.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import type { LogReader } from '#device/storage/log-reader.ts';
 import type { NamedImage, ReadMedium } from '#device/storage/named-images.ts';
 import type { ImportReply, ImportRequest } from '#device/workers/import-worker.ts';
-import { type PreviewPart, withParts } from '#device/workers/import/preview-parts.ts';
-import type { CardsPreview, PlanChoices, Previewed } from '#device/workers/import/preview.ts';
+import { type PreviewPart, withParts } from '#device/workers/import/preview-chunks.ts';
+import type { CardsPreview, PlanChoices, Previewed } from '#device/workers/import/cards-preview.ts';
 import type { TableGuesses, TextChoices, TextError } from '#device/workers/import/text-cards.ts';
 import type { TextRequest } from '#device/workers/import/text-preview.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
 import type { WorkerFor } from '../ask-worker.ts';
 import type { ImportSource } from './import-source.ts';
 import { askPackageWorker, type ReaderError } from './package-service.ts';
-import { pauses } from './pauses.ts';
+import { pauses } from './time-slicing.ts';
 
 export type { CardsPreview, TableGuesses };
 

@@ -1,8 +1,8 @@
 /** A design review as Markdown, for a design document. Everything that comes from the log is treated as the learner's text. */
-import { counted } from '#base/counted.ts';
-import { listed } from '#base/listed.ts';
+import { counted } from '#base/plural.ts';
+import { listed } from '#base/format-list.ts';
 import { rivalsOf, type WritingRow } from '#study/progress/writing/writing.ts';
-import { harmlessMarkdown, harmlessPhrase } from '#device/services/backup/harmless-markdown.ts';
+import { harmlessMarkdown, harmlessPhrase } from '#device/services/backup/sanitise-markdown.ts';
 import { retiredQuestionsOf, systemName } from './review-fields.ts';
 import {
   hostOf,
@@ -22,7 +22,7 @@ import {
   searchNotes,
   uncountedRisks,
   warningsAbout,
-} from './review-words.ts';
+} from './review-text.ts';
 
 /** Turns a path of the app into an address that works anywhere. */
 type UrlOf = (path: string) => string;

@@ -1,5 +1,5 @@
 /** The alternatives that were saved with a review's configurations, as lettered options. */
-import type { FiledAlternative, FiledFinding, HeldSetUp } from './filed-set-up.ts';
+import type { FiledAlternative, FiledFinding, HeldSetUp } from './saved-config.ts';
 
 export interface ReviewSetUp extends HeldSetUp {
   /** Its title, with a number if the review has several configurations of the same product. */

@@ -2,7 +2,7 @@
 import { plainText } from '#content/text/markup.ts';
 import type { Question } from '#content/track.ts';
 import { textOf, type WritingRow } from '#study/progress/writing/writing.ts';
-import { setUpsOf, type FiledFinding } from './filed-set-up.ts';
+import { setUpsOf, type FiledFinding } from './saved-config.ts';
 import { acceptedField, TRAP_APPLIES, TRAP_RULED_OUT, trapField } from './review-fields.ts';
 import { namesOption, optionsAgainst, withOptions, type ReviewOption, type ReviewSetUp } from './review-options.ts';
 

@@ -23,7 +23,7 @@ export function createBrowserDevice(): BrowserDevice {
   const hadStudied = readFirstPaint().isReturning === true;
   let loading: Promise<KnownLog> | undefined;
   const knownLog = () =>
-    (loading ??= import('#device/services/backup/known-log.ts').then(({ createKnownLog }) =>
+    (loading ??= import('#device/services/backup/log-loss-detector.ts').then(({ createKnownLog }) =>
       createKnownLog(wasEmptied, hadStudied),
     ));
 

@@ -1,5 +1,5 @@
 /** What the learner has closed or finished on this device, and does not need to see again. */
-import { keepText, keptText } from './kept-text.ts';
+import { keepText, keptText } from './web-storage.ts';
 
 type Dismissable = 'installDismissed' | 'reminderDismissed' | 'sevenDaysDismissed' | 'offlineDismissed';
 

@@ -4,7 +4,7 @@
  * closed. Every change gets a key of its own and removes the one before, so two tabs never overwrite each other's text.
  */
 import { newToken } from '#device/storage/new-token.ts';
-import { keepText, keptText } from './kept-text.ts';
+import { keepText, keptText } from './web-storage.ts';
 import { storageName } from './storage-names.ts';
 
 interface StoredDraft {

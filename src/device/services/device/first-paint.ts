@@ -1,6 +1,6 @@
 /** Keeps what the first paint needs in `localStorage`, where `public/boot.js` reads it before anything else runs. */
 import type { Settings } from '#study/progress/log/settings.ts';
-import { keepText, keptText } from './kept-text.ts';
+import { keepText, keptText } from './web-storage.ts';
 
 /**
  * A copy of the settings, which is there before the log has been read. Each one is an attribute of the page's root

@@ -3,7 +3,7 @@
  * paint. It is true only for the log that it was made from, so every change of the log has to forget it.
  */
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { keepText, keptText } from './kept-text.ts';
+import { keepText, keptText } from './web-storage.ts';
 
 /** The HTML for each element of Today that has the attribute `data-remembered`. */
 export type RememberedDay = Readonly<Record<'week' | 'steps', string>>;

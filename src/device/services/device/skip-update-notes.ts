@@ -1,4 +1,4 @@
-import { keepText } from './kept-text.ts';
+import { keepText } from './web-storage.ts';
 
 /** Stored in place of the ids of the course's update notes, which aren't loaded yet when the app starts. */
 export const ALL_UPDATE_NOTES = 'all';

@@ -3,7 +3,7 @@
  * submitted yet. The records are in `localStorage`, because a write there is finished before the page can be closed. No backup or sync has them.
  */
 import { checksumOf } from '#base/checksum.ts';
-import { keepText } from './kept-text.ts';
+import { keepText } from './web-storage.ts';
 import type { EntryKey, NavigationService } from './navigation-service.ts';
 import { storageName } from './storage-names.ts';
 

@@ -12,11 +12,11 @@ import {
 } from '#study/scheduling/card-schedule.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { grades, type Grade } from '#study/scheduling/memory.ts';
-import { correctedRetention } from '#study/scheduling/own-forgetting.ts';
+import { correctedRetention } from '#study/scheduling/forgetting-ratio.ts';
 import { describeDue, studyDayOf, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
 import type { StorageError } from './progress-service.ts';
 import type { Services } from '../services.ts';
-import { readSettings } from './settings.ts';
+import { readSettings } from './read-settings.ts';
 
 /** When a card would return after each grade, and everything that this was computed from. */
 export interface GradePreview {

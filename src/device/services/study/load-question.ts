@@ -1,6 +1,6 @@
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { drillHead, parseDrillId } from '#study/assessment/drill-head.ts';
+import { drillHead, parseDrillId } from '#study/assessment/drill-metadata.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';

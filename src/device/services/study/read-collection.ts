@@ -4,7 +4,7 @@ import { studyDayOf } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from './progress-service.ts';
 import { readStanding } from './read-standing.ts';
-import { readSettings } from './settings.ts';
+import { readSettings } from './read-settings.ts';
 
 /** Which rows of cards are read. The day's review is the same with both, and only `all` gives an imported card's memory. */
 type CardsRead = 'touched' | 'all';

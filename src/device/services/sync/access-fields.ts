@@ -1,8 +1,8 @@
 /** Turns what a learner types or pastes into a `RemoteAccess`, and back. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { addressOf, isPrivateChannel, type RemoteAccess } from '#device/sync/pairing.ts';
-import { bucketAt } from './bucket-address.ts';
-import { GITHUB_API, repositoryAt } from './repository-address.ts';
+import { bucketAt } from './bucket-url.ts';
+import { GITHUB_API, repositoryAt } from './repository-url.ts';
 import { type AddressError, plainAddressOf, webUrlOf } from './web-url.ts';
 
 /** Only a bucket has a region and the id of an access key. */

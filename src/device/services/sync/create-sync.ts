@@ -4,12 +4,12 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StoredKnownFiles } from '#device/sync/known-files.ts';
-import type { SyncProgress, SyncReport } from '#device/sync/sync-parts.ts';
+import type { SyncProgress, SyncReport } from '#device/sync/sync-types.ts';
 import type { Tested } from '#device/sync/test-connection.ts';
 import type { SyncRequest } from '#device/workers/sync-worker.ts';
-import { codeOf, readCode } from './pairing-code.ts';
+import { codeOf, readCode } from './sync-code.ts';
 import type { SyncFailure, SyncProblem, SyncService, SyncState, SyncStatus } from './sync-service.ts';
-import { pauseAfter, repeats, timeToWait } from './sync-pauses.ts';
+import { pauseAfter, repeats, timeToWait } from './sync-backoff.ts';
 import { isUnconfirmed, statusIn } from './sync-status.ts';
 
 export type RunTask = (

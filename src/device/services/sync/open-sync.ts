@@ -1,6 +1,6 @@
 /** Connects sync to the browser: its worker, the lock between tabs, and the moments at which it runs by itself. */
 import { failed } from '#base/result.ts';
-import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import { keepText, keptText } from '#device/services/device/web-storage.ts';
 import { forgetDays } from '#device/services/device/remembered-days.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';

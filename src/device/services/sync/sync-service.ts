@@ -1,12 +1,12 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
-import type { SyncControls } from '#device/services/sync-switch.ts';
+import type { SyncControls } from '#device/services/lazy-sync.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Pairing } from '#device/sync/pairing.ts';
-import type { SyncError, SyncProgress, SyncReport } from '#device/sync/sync-parts.ts';
+import type { SyncError, SyncProgress, SyncReport } from '#device/sync/sync-types.ts';
 
 export type { Pairing, RemoteAccess } from '#device/sync/pairing.ts';
-export type { TooLargeImage } from '#device/sync/sync-parts.ts';
+export type { TooLargeImage } from '#device/sync/sync-types.ts';
 
 /** `no-worker` means that the program that syncs could not be loaded, or has crashed. */
 export type SyncProblem = SyncError | { readonly kind: 'no-worker' };

@@ -1,4 +1,4 @@
-import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import { keepText, keptText } from '#device/services/device/web-storage.ts';
 import { storageName } from '#device/services/device/storage-names.ts';
 
 /**

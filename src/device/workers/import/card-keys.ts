@@ -3,7 +3,7 @@
  * texts can have one identity. `match-cards.ts` decides which of them a row is.
  */
 import { checksumOf } from '#base/checksum.ts';
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { guidPrefix } from '#content/own-cards/own-card-id.ts';
 import { cardTextOf } from '#study/progress/decks/own-card-fields.ts';

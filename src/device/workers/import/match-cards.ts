@@ -3,12 +3,19 @@
  * same answer. The question alone only counts within the import that the file is a newer version of, and so does an id
  * that several decks use.
  */
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import type { Pause } from '#study/card-files/limits.ts';
 import { imageIdsIn } from '#content/own-cards/card-images.ts';
 import { labelOn } from '#study/progress/decks/imports.ts';
 import type { ImportsRow } from '#study/progress/projections/rows.ts';
-import { answerOf, questionOf, wholeOf, wholeWithoutPicturesOf, withoutNumber, type Written } from './as-written.ts';
+import {
+  answerOf,
+  questionOf,
+  wholeOf,
+  wholeWithoutPicturesOf,
+  withoutNumber,
+  type Written,
+} from './normalise-text.ts';
 import {
   collidingKeyOf,
   exportedKeyOf,
@@ -19,7 +26,7 @@ import {
   type Namesakes,
   numberedKeyOf,
 } from './card-keys.ts';
-import { hasAllOf, readByAllOf } from './misread.ts';
+import { hasAllOf, readByAllOf } from './legacy-parse-match.ts';
 import type { Known } from './plan-text.ts';
 import { byPreference, checksumsOf, isRemoved, lastChecksumsOf, lastTextOf, versionsOf } from './stored-texts.ts';
 

@@ -1,9 +1,9 @@
 /** Works out which texts of an import a file would change if it is a newer version of that import. */
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import type { Pause } from '#study/card-files/limits.ts';
 import { type Import, keysOnlyOf } from '#study/progress/decks/imports.ts';
 import { isPresent } from '#study/progress/writing/writing.ts';
-import { answerOf, questionOf, wholeOf, withoutNumber, type Written } from './as-written.ts';
+import { answerOf, questionOf, wholeOf, withoutNumber, type Written } from './normalise-text.ts';
 import { withKnownBacks } from './card-keys.ts';
 import { changedCardsOf, type MatchedCard, type Matching } from './match-cards.ts';
 import { pairCards } from './pair-cards.ts';

@@ -4,17 +4,17 @@ import { cardLengthOf, LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-l
 import { guidPrefix } from '#content/own-cards/own-card-id.ts';
 import { type CardText, partsOfPrompt, partsOfText } from '#content/own-cards/own-card.ts';
 import type { ImportedRow, WritingEdit } from '#study/progress/log/event.ts';
-import { LONGEST_EVENT_CHARACTERS, LONGEST_OWN_WORDS_CHARACTERS } from '#study/progress/log/limits.ts';
+import { LONGEST_EVENT_CHARACTERS, LONGEST_OWN_WORDS_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import { cardFields, cardTextOf } from '#study/progress/decks/own-card-fields.ts';
 import { editOf, revivalOf } from '#study/progress/writing/writing-edits.ts';
 import { IMPORT_FIELD, isDeleted, type Texts, type WritingRow } from '#study/progress/writing/writing.ts';
-import type { Written } from './as-written.ts';
+import type { Written } from './normalise-text.ts';
 import type { KeyedCard } from './card-keys.ts';
 import { importedRowOf, lastRowOf, lastSidesOf, SIDES, type TextHistory } from './import-history.ts';
 import { mergeText } from './import-merge.ts';
 import { type KnownSchedules, type PlannedSchedule, planSchedules } from './import-schedules.ts';
-import { withKeptGaps } from './kept-gaps.ts';
-import { type WithPictures, withKeptPictures } from './kept-pictures.ts';
+import { withKeptGaps } from './renumber-clozes.ts';
+import { type WithPictures, withKeptPictures } from './restore-images.ts';
 
 /** What the import does to one text. With `kept`, the card differs from its row only by the learner's own changes. */
 export interface Outcome {

@@ -3,7 +3,7 @@
  * duplicate, so in doubt two cards are different.
  */
 import { imageIdsIn } from '#content/own-cards/card-images.ts';
-import { answerOf, questionOf, withoutNumber, type Written } from './as-written.ts';
+import { answerOf, questionOf, withoutNumber, type Written } from './normalise-text.ts';
 
 /** The words and signs of a card, as they were written. The words in its gaps count for both sides. */
 export interface Wording {

@@ -1,11 +1,11 @@
 /** What the rows of a file are compared with. */
 import { checksumOf } from '#base/checksum.ts';
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type CardText, emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
 import { cardFields, cardTextOf } from '#study/progress/decks/own-card-fields.ts';
 import { isDeleted } from '#study/progress/writing/writing.ts';
-import type { Written } from './as-written.ts';
+import type { Written } from './normalise-text.ts';
 import { lastRowOf, lastSidesOf } from './import-history.ts';
 import type { Known } from './plan-text.ts';
 

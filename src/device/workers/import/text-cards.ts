@@ -1,19 +1,19 @@
 /** Reads the cards of a table, of JSON or of Markdown files, with the learner's choices. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { readCards } from '#study/card-files/cards.ts';
+import { readCards } from '#study/card-files/row-cards.ts';
 import { type Columns, guessColumns, samplesOf, unusedColumns } from '#study/card-files/columns.ts';
 import { deckNameOfTable } from '#study/card-files/declared-name.ts';
 import { fencedCardsIn } from '#study/card-files/fenced-cards.ts';
 import type { FileCards } from '#study/card-files/file-card.ts';
-import { type KeptKeys, withFormerCards } from '#study/card-files/former-reading.ts';
+import { type KeptKeys, withFormerCards } from '#study/card-files/legacy-cards.ts';
 import { type JsonError, readJsonTable } from '#study/card-files/json/json-table.ts';
 import type { Pause } from '#study/card-files/limits.ts';
 import { isOnlyPlainQuiz, type TextFile } from '#study/card-files/markdown/is-markdown.ts';
 import { readMarkdown, type StyleGuess } from '#study/card-files/markdown/markdown-cards.ts';
 import type { DoubtfulLines } from '#study/card-files/markdown/plain-cards.ts';
-import type { MarkdownStyle } from '#study/card-files/markdown/styles.ts';
-import type { Remark } from '#study/card-files/remark.ts';
-import type { Row } from '#study/card-files/rows.ts';
+import type { MarkdownStyle } from '#study/card-files/markdown/card-styles.ts';
+import type { Remark } from '#study/card-files/import-warning.ts';
+import type { Row } from '#study/card-files/source-rows.ts';
 import { isCustomSeparator } from '#study/card-files/separator.ts';
 import type { FindImage } from '#study/card-files/sides.ts';
 import {
@@ -22,7 +22,7 @@ import {
   standardSeparatorOf,
   type TableChoices,
   type TableError,
-} from '#study/card-files/table.ts';
+} from '#study/card-files/card-table.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import { imageFinder, type NamedImage, type ReadMedium } from '#device/storage/named-images.ts';
 

@@ -1,7 +1,7 @@
 import type { Pause } from '#study/card-files/limits.ts';
 import type { LogReader } from '#device/storage/log-reader.ts';
 import type { ReadMedium } from '#device/storage/named-images.ts';
-import { type Planning, previewCards, type Previewed } from './preview.ts';
+import { type Planning, previewCards, type Previewed } from './cards-preview.ts';
 import { readTextCards, type TextError, type TextReading } from './text-cards.ts';
 
 export interface TextRequest {

@@ -4,11 +4,11 @@ import { cardsOfNote } from '#study/card-files/anki/note-cards.ts';
 import { commonDeckName } from '#study/card-files/declared-name.ts';
 import type { FileCard, FileCards } from '#study/card-files/file-card.ts';
 import { LARGEST_PACKAGE_BYTES, MOST_CARDS } from '#study/card-files/limits.ts';
-import { condensed, type Remark } from '#study/card-files/remark.ts';
+import { condensed, type Remark } from '#study/card-files/import-warning.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import { imageFinder, type NamedImage } from '#device/storage/named-images.ts';
 import { openArchive, type PackageError, Refusal } from './archive.ts';
-import { type OpenCollection, openCollection } from './database.ts';
+import { type OpenCollection, openCollection } from './anki-database.ts';
 
 export interface PackageReading {
   readonly file: Blob;

@@ -4,7 +4,7 @@
  */
 import { assert } from '#base/assert.ts';
 import { apply, initialWorld } from '#simulation/simulator/apply.ts';
-import { createKeys } from '#simulation/simulator/keys.ts';
+import { createKeys } from '#simulation/simulator/world-keys.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { moveSentence } from '#simulation/simulator/sentence.ts';

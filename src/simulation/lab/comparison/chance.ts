@@ -2,7 +2,7 @@
  * Carries the luck of one run over to another. A seed hands out its numbers in order, so a single extra message would
  * shift all later ones. Here each number belongs to its message, timer or request instead.
  */
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import { hashText, randomFrom } from '#base/random.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { Planning, Purpose, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';

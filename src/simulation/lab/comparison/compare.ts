@@ -1,16 +1,16 @@
 /** Plays the reader's run again with one change, and puts the two runs side by side. It has no words of its own. */
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { nothingYet } from '../lab-run.ts';
-import type { LabSetUp } from '../lab-set-up.ts';
-import { isFault } from '#simulation/lab/narration/fault-words.ts';
-import type { Span } from '../settings.ts';
+import type { LabSetUp } from '../lab-config.ts';
+import { isFault } from '#simulation/lab/narration/fault-events.ts';
+import type { Span } from '../lab-settings.ts';
 import { recordingChance, type RecordedDraw } from './chance.ts';
-import { changedSetUp, type ChangedSetUp, type Inheritance } from './changed-set-up.ts';
-import type { Change } from './changes.ts';
-import type { RunWithHandMoves } from './hand-moves.ts';
+import { changedSetUp, type ChangedSetUp, type Inheritance } from './changed-config.ts';
+import type { Change } from './lab-changes.ts';
+import type { RunWithHandMoves } from './manual-moves.ts';
 import { inCharge } from './lanes.ts';
-import type { Original } from './original.ts';
-import { partingOf, type Parting } from './parting.ts';
+import type { Original } from './original-run.ts';
+import { partingOf, type Parting } from './divergence.ts';
 import { timelineOf, type Timeline } from './timeline.ts';
 
 export interface Comparison {

@@ -1,10 +1,10 @@
 /** A comparison as the settings of a link, and back. The link holds the original run and the change. */
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
-import type { LabSettings } from '../settings.ts';
+import type { LabSettings } from '../lab-settings.ts';
 import { runAt, startLabRun, type Start } from '../start-run.ts';
-import { changesOf, lasting } from './changes.ts';
+import { changesOf, lasting } from './lab-changes.ts';
 import { compare, type Comparison } from './compare.ts';
-import { originalOf } from './original.ts';
+import { originalOf } from './original-run.ts';
 
 export const comparisonSettings = ({ original, change, joins }: Comparison): LabSettings => ({
   ...lasting(original.setUp),

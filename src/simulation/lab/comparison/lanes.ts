@@ -1,11 +1,11 @@
 /** What a timeline shows of each protocol: whether Raft can commit, who holds a lock, or what each node holds. */
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { isCut, type World } from '#simulation/simulator/world.ts';
 import { factOf, roleOf, summaryOf } from '#simulation/lab/guides/guide.ts';
-import type { LabSetUp } from '../lab-set-up.ts';
-import { holdingsText } from '../words.ts';
+import type { LabSetUp } from '../lab-config.ts';
+import { holdingsText } from '../lab-text.ts';
 
 type AnyWorld = World<AnyProtocol>;
 

@@ -2,11 +2,11 @@
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import { createLabRun, type Kept } from '../lab-run.ts';
-import type { LabSetUp } from '../lab-set-up.ts';
-import { isFault } from '#simulation/lab/narration/fault-words.ts';
-import type { Past } from '../settings.ts';
+import type { LabSetUp } from '../lab-config.ts';
+import { isFault } from '#simulation/lab/narration/fault-events.ts';
+import type { Past } from '../lab-settings.ts';
 import { takeTo } from '../start-run.ts';
-import type { Violation } from '../verdict.ts';
+import type { Violation } from '../violations.ts';
 import { inCharge, topicOf, type LaneState } from './lanes.ts';
 
 /** A moment that can be opened: its time, and how many moves the schedule has made by then. */

@@ -1,5 +1,5 @@
 /** What is known about the two set-ups of a comparison, whatever their two runs happen to show. */
-import type { LabSetUp } from '../lab-set-up.ts';
+import type { LabSetUp } from '../lab-config.ts';
 import type { Comparison } from './compare.ts';
 
 export interface Warning {

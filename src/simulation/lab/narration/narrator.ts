@@ -3,11 +3,11 @@ import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { Happening } from '#simulation/simulator/schedule.ts';
 import { narratorOf, type Narrator } from '#simulation/narration/narrate.ts';
-import { recurring, type Told as Decision } from '#simulation/narration/protocol-words.ts';
+import { recurring, type Told as Decision } from '#simulation/narration/move-narration.ts';
 import type { World } from '#simulation/simulator/world.ts';
-import type { LabSetUp } from '../lab-set-up.ts';
+import type { LabSetUp } from '../lab-config.ts';
 import { kindOf, summaryOf } from '#simulation/lab/guides/guide.ts';
-import { faultEvent, isFault, lossEvent, type FaultMove } from './fault-words.ts';
+import { faultEvent, isFault, lossEvent, type FaultMove } from './fault-events.ts';
 import type { LabEvent } from './lab-event.ts';
 
 /** A topic is told again once this many other events have come in between. */

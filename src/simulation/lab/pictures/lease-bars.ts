@@ -2,7 +2,7 @@
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import { roleOf, summaryOf } from '#simulation/lab/guides/guide.ts';
-import type { LabSetUp } from '../lab-set-up.ts';
+import type { LabSetUp } from '../lab-config.ts';
 import { countdownAt, type Moment } from '../moment.ts';
 
 /** `from` and `until` are shares of the picture's width. */

@@ -2,7 +2,7 @@
  * Puts the limits of an example into words. A proof only holds within these limits, so a screen that says "It cannot
  * happen" must show them too.
  */
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
 import type { Budget, RunConfig } from '#simulation/simulator/world.ts';

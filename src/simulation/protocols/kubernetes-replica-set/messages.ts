@@ -1,5 +1,5 @@
 /** What the API server, its cache and the controller send each other, and what the diagram and the board call it. */
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { writeText, type PodList, type PodWrite } from './pod-list.ts';
 
 export type ReplicaSetMessage =

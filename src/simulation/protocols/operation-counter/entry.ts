@@ -1,4 +1,4 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { countDisagreeing } from '#simulation/protocols/kit/families/disagreeing-replicas.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';

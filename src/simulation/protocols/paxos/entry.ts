@@ -1,5 +1,5 @@
 /** The catalog entry of Paxos, with its invariants and observations. */
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';

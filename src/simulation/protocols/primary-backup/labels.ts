@@ -1,6 +1,6 @@
 /** The words for what happens between a primary and its backups, and what each replica holds. */
 import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
-import { logWords } from '#simulation/protocols/kit/families/log-words.ts';
+import { logWords } from '#simulation/protocols/kit/families/log-message-text.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { Fact, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { LoggedWrite, PrimaryBackup, PrimaryBackupDurable, PrimaryBackupVolatile } from './messages.ts';

@@ -4,7 +4,7 @@ import { filterPackets } from '#simulation/protocols/kit/families/filter-packets
 import type { Move } from '#simulation/simulator/move.ts';
 import { noFaults, type Budget, type RunConfig, type World } from '#simulation/simulator/world.ts';
 import { assessRaft } from './assess.ts';
-import { causeInRaft } from './cause.ts';
+import { causeInRaft } from './explain-availability.ts';
 import { movesOfFigure8 } from './figure-8.ts';
 import { committedEntryInvariants, raftInvariants } from './invariants.ts';
 import type { Raft } from './messages.ts';

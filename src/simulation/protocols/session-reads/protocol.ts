@@ -4,7 +4,7 @@
  * not answer. The model leaves out reads from the leader, and a leader that fails.
  */
 import { kindsByName } from '#simulation/protocols/kit/families/message-kinds.ts';
-import { logWords } from '#simulation/protocols/kit/families/log-words.ts';
+import { logWords } from '#simulation/protocols/kit/families/log-message-text.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';

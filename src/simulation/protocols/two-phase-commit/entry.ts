@@ -1,5 +1,5 @@
 /** The catalog entry of two-phase commit, with its invariants and observations. */
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';

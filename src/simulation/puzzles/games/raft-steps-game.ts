@@ -12,7 +12,7 @@ import {
   type RaftStepsOptions,
   type RaftStepsState,
 } from './raft-steps.ts';
-import { refusedSteps } from './raft-steps-refusals.ts';
+import { refusedSteps } from './raft-steps-forbidden.ts';
 
 const name = (server: number): string => `S${server + 1}`;
 const list = (servers: readonly number[]): string =>

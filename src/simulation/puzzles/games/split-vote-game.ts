@@ -1,4 +1,4 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { ForbiddenMove, Handle } from '#simulation/simulator/board.ts';
 import type { GameEntry, DrawnEvent } from './game-entry.ts';

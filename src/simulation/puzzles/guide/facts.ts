@@ -5,7 +5,7 @@ import type { CellRow } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
-import { testOf } from '../condition.ts';
+import { testOf } from '../game-condition.ts';
 import type { Game } from '../game.ts';
 import { valuesIn, type Values } from '../phrases.ts';
 import { guidedBoard } from './guided-board.ts';

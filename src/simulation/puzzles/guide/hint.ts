@@ -1,9 +1,9 @@
 /** Turns a solution in single moves into the tap that a hint points at. */
 import { lastState, replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
-import { testOf } from '../condition.ts';
+import { testOf } from '../game-condition.ts';
 import type { MovePath } from '../play.ts';
-import { choicesIn, offerAt } from './offer.ts';
+import { choicesIn, offerAt } from './guided-offer.ts';
 import { guideAfter, tapOf, type Choice } from './taps.ts';
 
 /**

@@ -2,9 +2,9 @@
 import type { Mistake } from '#content/puzzles/puzzle-guide.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
-import { testOf } from '../condition.ts';
+import { testOf } from '../game-condition.ts';
 import { valuesIn, type Values } from '../phrases.ts';
-import { nearMissOf } from '../start.ts';
+import { nearMissOf } from '../round-paths.ts';
 import { matcherAt } from './facts.ts';
 import { guidedBoard } from './guided-board.ts';
 import type { Step } from './script.ts';

@@ -1,6 +1,6 @@
 /** Makes the moves that a guide names by their sentences. */
 import type { RoundInPlay } from '../round-in-play.ts';
-import { testOf } from '../condition.ts';
+import { testOf } from '../game-condition.ts';
 import { valuesIn, type Values } from '../phrases.ts';
 
 export interface Step {

@@ -2,7 +2,7 @@
 import type { Chain, Guide, Mistake, NamedAction } from '#content/puzzles/puzzle-guide.ts';
 import { backTo, lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
-import { testOf } from '../condition.ts';
+import { testOf } from '../game-condition.ts';
 import { filledIn, valuesIn } from '../phrases.ts';
 import { startsWith, type MovePath } from '../play.ts';
 import { matcherAt } from './facts.ts';

@@ -1,7 +1,7 @@
 /** Fills the templates of a card with the fields of its note. */
 import { type ClozeNode, clozeNumbers, filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import type { Styling } from '../css-rules.ts';
-import { SPOKEN_TEXT } from '../remark.ts';
+import { SPOKEN_TEXT } from '../import-warning.ts';
 import { type Design, layoutOf, type SideLayout } from './card-layout.ts';
 import { type ParsedTemplate, type Piece, piecesOf, type Replacement } from './template.ts';
 

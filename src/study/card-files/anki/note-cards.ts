@@ -3,18 +3,18 @@ import { type ClozeNode, parseClozes } from '#content/own-cards/clozes.ts';
 import { type CardText, emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { FileCard, FileCards, IncomingCard, PartSchedule } from '../file-card.ts';
-import { type FoldedQuestion, foldRemarks, readFoldedQuestion, withFoldsMoved } from '../folded-question.ts';
+import { type FoldedQuestion, foldRemarks, readFoldedQuestion, withFoldsMoved } from '../collapsible-question.ts';
 import { readField } from '../html-text.ts';
 import { lostWords, wordsOfHtml } from '../lost-words.ts';
-import { mediaRemark, type Remark } from '../remark.ts';
-import type { Row } from '../rows.ts';
-import { readSharedTags } from '../shared-file.ts';
-import { remarksOnSides } from '../side-remarks.ts';
+import { mediaRemark, type Remark } from '../import-warning.ts';
+import type { Row } from '../source-rows.ts';
+import { readSharedTags } from '../anki-text-export.ts';
+import { remarksOnSides } from '../side-warnings.ts';
 import { type FindImage, htmlSide, inOneMarkup, isEmptySide, type Side, withoutGaps } from '../sides.ts';
 import type { CardHtml, SideHtml } from './card-html.ts';
-import { type Collection, type Note, type NoteType, tagOfDeck } from './collection.ts';
+import { type Collection, type Note, type NoteType, tagOfDeck } from './anki-collection.ts';
 import { htmlOfFields, type NoteText, parsedTypeOf, textsOfNote } from './note-texts.ts';
-import { isOnlyPostponed, memoryOf } from './schedule.ts';
+import { isOnlyPostponed, memoryOf } from './anki-schedule.ts';
 
 export interface NoteReading {
   readonly collection: Collection;

@@ -7,7 +7,7 @@ import type { CardPart } from '#content/own-cards/own-card-id.ts';
 import { sheetOf } from '../css-rules.ts';
 import { type CardHtml, cardHtml, isEmptyField } from './card-html.ts';
 import type { Design } from './card-layout.ts';
-import type { AnkiCard, Collection, Note, NoteType } from './collection.ts';
+import type { AnkiCard, Collection, Note, NoteType } from './anki-collection.ts';
 import {
   gapsWithConditions,
   isCloze,

@@ -1,8 +1,8 @@
 /** Reads one side of a template as a browser would, to learn which of its fields are shown, and writes it again in part. */
 import { isInvisible } from '../css-declarations.ts';
 import { keysOf, styleOf, type Styling } from '../css-rules.ts';
-import { isClosedFold } from '../folds.ts';
-import { OF_TEMPLATE, withOwnSheet } from '../html-shown.ts';
+import { isClosedFold } from '../collapsibles.ts';
+import { OF_TEMPLATE, withOwnSheet } from '../html-visibility.ts';
 import { type HtmlElement, type HtmlNode, parseHtml, textIn } from '../html-tree.ts';
 import type { Piece, Replacement } from './template.ts';
 

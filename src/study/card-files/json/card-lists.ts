@@ -1,8 +1,8 @@
 /** Finds the lists of cards in a JSON file, which may be wrapped in other objects or divided into decks. */
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import { namesBothSides, roleOf } from '../column-names.ts';
 import { quizItemOf } from '#study/card-files/quiz/quiz-parser.ts';
-import { hasGap } from '../rows.ts';
+import { hasGap } from '../source-rows.ts';
 import { isContainer, type JsonContainer, type JsonValue, valueAt } from './json-values.ts';
 import { type Field, fieldsIn } from './json-fields.ts';
 

@@ -1,7 +1,7 @@
 /** Flattens one card of a JSON file into named cells. */
 import { roleOf } from '../column-names.ts';
 import { isOptionList } from '#study/card-files/quiz/quiz-names.ts';
-import { filledCells } from '../rows.ts';
+import { filledCells } from '../source-rows.ts';
 import { isContainer, type JsonContainer, type JsonValue, textsIn } from './json-values.ts';
 
 export type Field = readonly [name: string, text: string];

@@ -2,12 +2,12 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import { roleOf } from '../column-names.ts';
 import { commonDeckName } from '../declared-name.ts';
-import { readHeaders } from '../headers.ts';
+import { readHeaders } from '../file-headers.ts';
 import { MOST_COLUMNS, MOST_ROWS, type Pause } from '../limits.ts';
 import { quizItemOf } from '#study/card-files/quiz/quiz-parser.ts';
-import type { Remark } from '../remark.ts';
-import { filledCells, type Row } from '../rows.ts';
-import { type CardTable, type TableChoices, tableOf } from '../table.ts';
+import type { Remark } from '../import-warning.ts';
+import { filledCells, type Row } from '../source-rows.ts';
+import { type CardTable, type TableChoices, tableOf } from '../card-table.ts';
 import { type CardList, cardListsIn } from './card-lists.ts';
 import { type Field, fieldsIn } from './json-fields.ts';
 import { isContainer, type JsonParseError, type JsonValue, parseJson, textsIn, valueAt } from './json-values.ts';

@@ -1,5 +1,5 @@
 /** Tells a README, a licence or an article from a deck, although both are headings with text below them. */
-import { fractionWhere } from '../rows.ts';
+import { fractionWhere } from '../source-rows.ts';
 import type { Block, Draft } from './block.ts';
 import { isQuestion } from './question-lines.ts';
 

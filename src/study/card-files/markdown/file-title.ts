@@ -1,5 +1,5 @@
 import type { Draft } from './block.ts';
-import type { OpenFile } from './open-file.ts';
+import type { OpenFile } from './markdown-file.ts';
 
 /** The deck or title in a file's front matter, or else its opening heading, if all cards are below that. May be empty. */
 export function titleOfFile({ frontMatter, blocks }: OpenFile, drafts: readonly Draft[]): string {

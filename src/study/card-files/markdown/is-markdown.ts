@@ -1,13 +1,13 @@
 /** Tells Markdown from the rows of a table, which is not plain from the name of a file and even less for pasted text. */
 import { fencedCardsIn } from '../fenced-cards.ts';
-import { readHeaders } from '../headers.ts';
-import { fractionWhere, hasGap } from '../rows.ts';
+import { readHeaders } from '../file-headers.ts';
+import { fractionWhere, hasGap } from '../source-rows.ts';
 import type { Block, Draft } from './block.ts';
 import { isDivider, namesDeck } from './obsidian-cards.ts';
-import { openFile } from './open-file.ts';
+import { openFile } from './markdown-file.ts';
 import { isPlainQuiz } from './plain-cards.ts';
 import { isQuestion } from './question-lines.ts';
-import { readers } from './styles.ts';
+import { readers } from './card-styles.ts';
 
 export interface TextFile {
   /** Empty for pasted text. */

@@ -1,6 +1,6 @@
 /** Finds the cards whose sides are labelled, as by `Q:` and `A:`. */
 import { isAsking } from '../column-names.ts';
-import { fractionWhere } from '../rows.ts';
+import { fractionWhere } from '../source-rows.ts';
 import { type Block, type Draft, isApart, isRule, partsOf } from './block.ts';
 import { hasOptions, labelOf } from './labels.ts';
 import { textFrom } from './side-text.ts';

@@ -1,19 +1,19 @@
 /** Reads Markdown files in the style that the learner has chosen, or else in the one that fits each of them. */
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import { commonDeckName } from '../declared-name.ts';
 import type { FileCard, FileCards } from '../file-card.ts';
 import { MOST_CARDS, type Pause } from '../limits.ts';
-import type { Remark } from '../remark.ts';
-import type { Row } from '../rows.ts';
+import type { Remark } from '../import-warning.ts';
+import type { Row } from '../source-rows.ts';
 import type { FindImage } from '../sides.ts';
 import type { Block, Draft } from './block.ts';
-import { cardOfDraft } from './draft-card.ts';
-import { remarksOnFile, rowOf, sameNames } from './file-remarks.ts';
+import { cardOfDraft } from './convert-raw-card.ts';
+import { remarksOnFile, rowOf, sameNames } from './file-warnings.ts';
 import { titleOfFile } from './file-title.ts';
 import type { TextFile } from './is-markdown.ts';
-import { type OpenFile, openFile } from './open-file.ts';
+import { type OpenFile, openFile } from './markdown-file.ts';
 import { type DoubtfulLines, isPlainQuiz, withUnmarkedCards } from './plain-cards.ts';
 import { isQuestion } from './question-lines.ts';
 import {
@@ -24,7 +24,7 @@ import {
   type MarkdownStyle,
   markdownStyles,
   readers,
-} from './styles.ts';
+} from './card-styles.ts';
 import { referredItems } from './tagged-cards.ts';
 import { headingsAbove, tagOfHeadings, withoutCardNumbers } from './topics.ts';
 

@@ -1,10 +1,10 @@
 /** Finds the cards of Obsidian's plug-in Spaced Repetition: `::`, `:::`, a line with `?` or `??`, and `==gaps==`. */
-import { withEscapes, withSeams } from '../escaped-gaps.ts';
-import { hasGap } from '../rows.ts';
+import { withEscapes, withSeams } from '../cloze-escapes.ts';
+import { hasGap } from '../source-rows.ts';
 import { type Block, type Draft, isApart, isRule, isTagLine } from './block.ts';
 import { textFrom, textOf } from './side-text.ts';
 import { isProperty } from './tagged-cards.ts';
-import { isHighlight } from './word-edges.ts';
+import { isHighlight } from './word-boundaries.ts';
 
 export const isDivider = ({ bare }: Block): boolean => bare === '?' || bare === '??';
 

@@ -1,5 +1,5 @@
 /** Makes the cards of a file whose questions are plain lines, including the questions without a question mark. */
-import { fractionWhere, hasGap } from '../rows.ts';
+import { fractionWhere, hasGap } from '../source-rows.ts';
 import type { Block, Draft } from './block.ts';
 import { cardsBelowLines } from './heading-cards.ts';
 import { withoutAnswerLabel } from './labels.ts';

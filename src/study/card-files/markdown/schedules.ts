@@ -1,7 +1,7 @@
 /** Reads the schedules that Obsidian's plug-in keeps in comments, and Logseq in properties. */
 import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
 import { DAY_MS, type Instant, studyDayOf } from '#study/scheduling/study-day.ts';
-import { memoryFrom } from '../other-memory.ts';
+import { memoryFrom } from '../external-schedule.ts';
 import type { Block } from './block.ts';
 
 /** The plug-in gives this date to a card that is new while others of its text are not. */

@@ -8,9 +8,9 @@ import { wordsOfHtml } from '../lost-words.ts';
 import { type FindImage, htmlSide, type Side } from '../sides.ts';
 import { withoutHtmlIndents } from './html-indents.ts';
 import { leavesOf } from './leaves.ts';
-import { blank, withPlainSignsEscaped } from './plain-signs.ts';
+import { blank, withPlainSignsEscaped } from './literal-symbols.ts';
 import { cellsOfWideRow, isBelowHead, rowOfCells, widthOf } from './row-cells.ts';
-import { endsTerm, isHighlight } from './word-edges.ts';
+import { endsTerm, isHighlight } from './word-boundaries.ts';
 
 /** Code and formulas come first, because nothing in them is rewritten. */
 const SPECIAL = new RegExp(

@@ -2,7 +2,7 @@
  * Finds the questions without a question mark in a file of plain lines, such as "Name three logs". The blank lines between
  * cards are the best evidence, and where they can't tell a question from another paragraph of an answer, the wording decides.
  */
-import { fractionWhere } from '../rows.ts';
+import { fractionWhere } from '../source-rows.ts';
 import { type Block, isApart, isRule, partsOf, upTo } from './block.ts';
 import { isOuterText, isQuestion } from './question-lines.ts';
 

@@ -2,7 +2,7 @@
  * Works out which options an answer key means. A "2" may be an option's text, its label or its position counted from 0
  * or 1, so we go by the notation that fits the most questions in the file.
  */
-import { fractionWhere } from '../rows.ts';
+import { fractionWhere } from '../source-rows.ts';
 import type { Option, QuizItem } from './quiz-item.ts';
 import { optionLabelOf } from './quiz-names.ts';
 

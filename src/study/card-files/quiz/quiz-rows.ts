@@ -1,8 +1,8 @@
 /** Rewrites the rows of a multiple-choice table as ordinary cards, whose answer is the text of the correct option. */
 import { type Columns, guessColumns, guessPlainColumns, samplesOf } from '../columns.ts';
-import type { Remark } from '../remark.ts';
-import { filledCells, type Row } from '../rows.ts';
-import type { CardTable } from '../table.ts';
+import type { Remark } from '../import-warning.ts';
+import { filledCells, type Row } from '../source-rows.ts';
+import type { CardTable } from '../card-table.ts';
 import { type Notation, type Solution, solverOf } from './correct-options.ts';
 import type { QuizItem } from './quiz-item.ts';
 import { answerKeysAmong } from './quiz-names.ts';

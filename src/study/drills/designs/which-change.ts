@@ -1,8 +1,8 @@
 /** Makes a family that shows a set-up and a demand, and asks which one change meets the demand, if any is needed. */
 import type { Option } from '#content/questions/item.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
-import { evenDraw, pairsAmong, type PairedCase } from './even-draw.ts';
+import { evenDraw, pairsAmong, type PairedCase } from './balanced-sampler.ts';
 import { storedRun } from './stored-run.ts';
 import {
   gridOfSetUp,

@@ -1,7 +1,7 @@
 /** Makes a family that shows a set-up, and asks which of two things can go wrong in it, if either can. */
-import type { Level } from '#study/assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
-import { evenDraw, pairsAmong, type PairedCase } from './even-draw.ts';
+import { evenDraw, pairsAmong, type PairedCase } from './balanced-sampler.ts';
 import { storedRun } from './stored-run.ts';
 import {
   gridOfSetUp,

@@ -1,7 +1,7 @@
 import type { Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../answers.ts';
-import { between, oneOf } from '../chance.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
+import { between, oneOf } from '../sampling.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
 import { entriesOf, logGrid, type Log } from '../raft-logs.ts';
 

@@ -1,8 +1,8 @@
-import type { Level } from '#study/assessment/drill-head.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import { shuffled, type Random } from '#base/random.ts';
-import type { WithMistakes } from '../answers.ts';
+import type { WithMistakes } from '../candidate-answers.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import { between, drawUntil, oneOf } from '../chance.ts';
+import { between, drawUntil, oneOf } from '../sampling.ts';
 import type { Family } from '../family.ts';
 
 interface Queue {

@@ -1,5 +1,5 @@
-import { listed } from '#base/listed.ts';
-import { between, drawUntil, oneOf } from '../chance.ts';
+import { listed } from '#base/format-list.ts';
+import { between, drawUntil, oneOf } from '../sampling.ts';
 import type { Family } from '../family.ts';
 import { serverName } from '../server-name.ts';
 

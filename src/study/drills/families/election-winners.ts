@@ -1,6 +1,6 @@
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { Random } from '#base/random.ts';
-import { between, drawUntil, oneOf } from '../chance.ts';
+import { between, drawUntil, oneOf } from '../sampling.ts';
 import type { Family } from '../family.ts';
 import { entriesOf, logGrid, type Log } from '../raft-logs.ts';
 import { serverName } from '../server-name.ts';

@@ -1,6 +1,6 @@
 import { shuffled, type Random } from '#base/random.ts';
-import { between, drawUntil, oneOf } from '../chance.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import { between, drawUntil, oneOf } from '../sampling.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
 
 /** A grant happens at the lock service, and everything else at the storage. */

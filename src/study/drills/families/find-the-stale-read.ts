@@ -1,7 +1,7 @@
 import { shuffled, type Random } from '#base/random.ts';
 import { cellsOf } from '../cells.ts';
-import { between, drawUntil } from '../chance.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import { between, drawUntil } from '../sampling.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
 import { serverName } from '../server-name.ts';
 

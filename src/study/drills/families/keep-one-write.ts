@@ -1,7 +1,7 @@
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import { shuffled, type Random } from '#base/random.ts';
 import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../chance.ts';
+import { between, drawUntil, oneOf } from '../sampling.ts';
 import type { Family } from '../family.ts';
 
 interface Write {

@@ -1,7 +1,7 @@
 import { shuffled, type Random } from '#base/random.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import { between, drawUntil } from '../chance.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import { between, drawUntil } from '../sampling.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
 
 interface Operation {

@@ -1,8 +1,8 @@
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import { shuffled, type Random } from '#base/random.ts';
 import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../chance.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import { between, drawUntil, oneOf } from '../sampling.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
 
 const people = ['Ann', 'Ben'] as const;

@@ -1,8 +1,8 @@
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import { shuffled, type Random } from '#base/random.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
-import { between, drawUntil } from '../chance.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import { between, drawUntil } from '../sampling.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
 import { serverName } from '../server-name.ts';
 

@@ -1,6 +1,6 @@
 import { shuffled } from '#base/random.ts';
 import { cellsOf } from '../cells.ts';
-import { between, oneOf } from '../chance.ts';
+import { between, oneOf } from '../sampling.ts';
 import type { Family } from '../family.ts';
 import { serverName } from '../server-name.ts';
 

@@ -1,7 +1,7 @@
 import type { Random } from '#base/random.ts';
 import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../chance.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import { between, drawUntil, oneOf } from '../sampling.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
 
 const sides = ['West', 'East'] as const;

@@ -1,8 +1,8 @@
 import type { Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../answers.ts';
+import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
 import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../chance.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import { between, drawUntil, oneOf } from '../sampling.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
 
 interface Change {

@@ -1,9 +1,9 @@
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { Random } from '#base/random.ts';
-import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../answers.ts';
+import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../candidate-answers.ts';
 import { cellsOf } from '../cells.ts';
-import { between, drawUntil, oneOf } from '../chance.ts';
-import type { Level } from '#study/assessment/drill-head.ts';
+import { between, drawUntil, oneOf } from '../sampling.ts';
+import type { Level } from '#study/assessment/drill-metadata.ts';
 import type { Family } from '../family.ts';
 import { serverName } from '../server-name.ts';
 

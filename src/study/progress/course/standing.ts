@@ -1,6 +1,6 @@
 /** Where a learner stands in the course. What came first is decided by the log, and never by a clock. */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { storedName } from '#content/lessons/stored-name.ts';
+import { storedName } from '#content/lessons/section-log-key.ts';
 import { playedSteps } from './played-steps.ts';
 import type { CheckRow, CourseOrderRow, PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { withSecondHalves } from './split-sections.ts';

@@ -1,8 +1,8 @@
 /** What an import's deck is called. The name is kept apart from the label, because a newer file is matched by label. */
-import { capitalized } from '#base/capitalized.ts';
-import { groupedBy } from '#base/grouped-by.ts';
+import { capitalized } from '#base/capitalise.ts';
+import { groupedBy } from '#base/group-by.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { compareText } from '#study/progress/log/order.ts';
+import { compareText } from '#study/progress/log/event-order.ts';
 import { type Import, nameInLabel } from './imports.ts';
 
 type Nameable = Pick<Import, 'id' | 'label' | 'names'>;

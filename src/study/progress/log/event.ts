@@ -2,7 +2,7 @@
  * The events of the log. Each says what happened, in the past tense, and what came of it, so that a replay needs
  * neither the content nor the simulator. To add a kind of event, add a member here and handle it in a reducer.
  */
-import type { Response } from '#study/assessment/kinds.ts';
+import type { Response } from '#study/assessment/item-kinds.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
@@ -16,7 +16,7 @@ export interface EventHead extends Instant {
   readonly device: string;
   readonly seq: number;
   /**
-   * Determines the event's position in the log (see `order.ts`). It is `at`, or one more than the last tick in the log if
+   * Determines the event's position in the log (see `event-order.ts`). It is `at`, or one more than the last tick in the log if
    * that is larger, but at most a day past `at`.
    */
   readonly tick: number;

@@ -1,8 +1,8 @@
 /** What a device must know about the end of its log, so that the next events it writes sort after all others. */
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { EventBody, LogEvent, ProgressEvent } from './event.ts';
-import { MOST_EVENTS } from './limits.ts';
-import { type Correction, eventId, latestTick, tickAfter } from './order.ts';
+import { MOST_EVENTS } from './log-limits.ts';
+import { type Correction, eventId, latestTick, tickAfter } from './event-order.ts';
 
 export interface LogEnd {
   /**

@@ -4,7 +4,7 @@
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from './event.ts';
-import { inOrder } from './order.ts';
+import { inOrder } from './event-order.ts';
 
 /** Events with the same id differ, so one of the logs is corrupt, and a merge cannot tell which. */
 export interface LogConflict {

@@ -1,7 +1,7 @@
 import type { CardHistory, PastGrade } from '#study/scheduling/card-history.ts';
 import type { Grade, Memory } from '#study/scheduling/memory.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import type { Correction } from '#study/progress/log/order.ts';
+import type { Correction } from '#study/progress/log/event-order.ts';
 import { advance } from '#study/progress/projections/projections.ts';
 import { effectiveEvents } from '#study/progress/projections/replay.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';

@@ -5,7 +5,7 @@
 import type { Memory } from '#study/scheduling/memory.ts';
 import { studyDayOf } from '#study/scheduling/study-day.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
-import { type Correction, correctionsIn, inOrder } from '#study/progress/log/order.ts';
+import { type Correction, correctionsIn, inOrder } from '#study/progress/log/event-order.ts';
 import { advance } from './projections.ts';
 import type { Rows, Subject, SubjectKind } from './rows.ts';
 import { isKnown, partsOf, subjectsOf } from './subjects.ts';

@@ -1,7 +1,7 @@
 import type { EventOf } from '#study/progress/log/event.ts';
-import { applyCardEdit } from '#study/progress/decks/older-card-edits.ts';
+import { applyCardEdit } from '#study/progress/decks/legacy-card-edits.ts';
 import type { Projection } from './projection.ts';
-import { applyWholeDeletion, applyWholeSave } from '#study/progress/writing/whole-saves.ts';
+import { applyWholeDeletion, applyWholeSave } from '#study/progress/writing/legacy-saves.ts';
 import { applyEdit } from '#study/progress/writing/writing-edits.ts';
 import { blankWriting, type WritingKind, type WritingRow } from '#study/progress/writing/writing.ts';
 

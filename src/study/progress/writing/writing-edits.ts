@@ -1,6 +1,6 @@
 /** Makes the changes to a writing, and applies them. A change names only what the learner had in front of them. */
 import type { EventBody, WritingEdit } from '#study/progress/log/event.ts';
-import { LONGEST_EVENT_CHARACTERS } from '#study/progress/log/limits.ts';
+import { LONGEST_EVENT_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import {
   fieldNamesOf,
   isDeleted,

@@ -40,7 +40,7 @@ export interface WritingRow {
   /** UTC ms. */
   readonly createdAt: number;
   readonly changedAt: number;
-  /** What `whole-saves.ts` remembers about the events of older apps. */
+  /** What `legacy-saves.ts` remembers about the events of older apps. */
   readonly older?: {
     /** The latest last. */
     readonly saves: readonly WholeSave[];

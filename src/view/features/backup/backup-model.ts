@@ -1,4 +1,4 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { BackupSummary, RestoreReport } from '#device/services/backup/backup-service.ts';
 import {
   type AbsentImages,
@@ -10,10 +10,10 @@ import { countMissingImages } from '#device/services/images/missing-images.ts';
 import type { Services } from '#device/services/services.ts';
 import type { Snapshot } from '#device/services/snapshots/snapshot.ts';
 import { interruptibly } from '#device/services/study/interruptible.ts';
-import { backupErrorWords, mergeWords, restoreErrorWords, savedWords } from './backup-words.ts';
+import { backupErrorWords, mergeWords, restoreErrorWords, savedWords } from './backup-messages.ts';
 import { otherCourseWarning } from './other-course-warning.ts';
 import type { Outcome } from './outcome-notice.tsx';
-import { absentPictureWords, restoredPictureWords } from './picture-words.ts';
+import { absentPictureWords, restoredPictureWords } from './image-messages.ts';
 import { saveFile, sendFile } from '#view/features/files/save-file.ts';
 import { stateOf } from '#view/features/page/screen-model.ts';
 

@@ -1,10 +1,10 @@
 import { Button } from '#view/ui/controls/button.tsx';
-import { Rail } from '#view/ui/charts/rail.tsx';
+import { Rail } from '#view/ui/charts/progress-bar.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { BackupModel } from './backup-model.ts';
 import { OutcomeNotice } from './outcome-notice.tsx';
 
-const loadOpenChoices = async () => (await import('#view/features/writing/open-choices.tsx')).OpenChoices;
+const loadOpenChoices = async () => (await import('#view/features/writing/conflict-list.tsx')).OpenChoices;
 
 /** How many lines are listed here. The file that the learner can save has all of them. */
 const LINES_SHOWN = 3;

@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import {
   findInterruption,
   forgetInterruption,

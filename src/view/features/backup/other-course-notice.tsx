@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { type ForeignShare, foreignShareOf } from '#device/services/content/foreign-share.ts';
+import { type ForeignShare, foreignShareOf } from '#device/services/content/foreign-ids.ts';
 import { useServices } from '#device/services/services.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';

@@ -1,7 +1,7 @@
 import type { BackupSummary } from '#device/services/backup/backup-service.ts';
 import { isNameOf, titleIn } from '#device/services/backup/course-name.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
-import { foreignShareOf } from '#device/services/content/foreign-share.ts';
+import { foreignShareOf } from '#device/services/content/foreign-ids.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 
 const LONGEST_TITLE_CHARACTERS = 100;

@@ -9,7 +9,7 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 import { useServices } from '#device/services/services.ts';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { draftOfItem, draftOfSelection } from './card-draft.ts';
-import { reportedPlace, type Reported } from './mistake-text.ts';
+import { reportedPlace, type Reported } from './mistake-report.ts';
 import { OwnCardEditor } from './own-card-editor.tsx';
 import { ReportForm } from './report-form.tsx';
 import { RewordDialog } from './reword-dialog.tsx';

@@ -6,9 +6,9 @@ import type { Item } from '#content/questions/item.ts';
 import { hasFormatting, hasMarkdownSigns, markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
 import { type MarkupNode, parseMarkup } from '#content/text/markup.ts';
 import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
-import { LONGEST_OWN_WORDS_CHARACTERS } from '#study/progress/log/limits.ts';
+import { LONGEST_OWN_WORDS_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
-import { wholeQuestion } from '#content/questions/question-words.ts';
+import { wholeQuestion } from '#content/questions/question-text.ts';
 
 type Sides = Pick<CardText, 'prompt' | 'answer'>;
 

@@ -6,7 +6,7 @@ import { hiddenBlank } from '#view/ui/text/markup.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import styles from './card-face.module.css';
 import { CardFigure } from './card-figure.tsx';
-import { OwnText } from './own-text.tsx';
+import { OwnText } from './own-card-side.tsx';
 
 interface CardFaceProps {
   readonly card: CardWords;

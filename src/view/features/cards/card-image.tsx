@@ -3,7 +3,7 @@ import { imageUrlOf } from '#device/services/images/image-url.ts';
 import { useServices } from '#device/services/services.ts';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import styles from './card-image.module.css';
-import { hasNoWidth, type ImageLook, lookOf } from './image-look.ts';
+import { hasNoWidth, type ImageLook, lookOf } from './image-appearance.ts';
 
 interface CardImageProps {
   readonly id: string;

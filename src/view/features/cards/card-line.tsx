@@ -1,4 +1,4 @@
-import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
 import { markupNodes } from '#content/text/markup.ts';
 import { sidesOf } from '#content/own-cards/own-card-sides.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';

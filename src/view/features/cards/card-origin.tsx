@@ -1,4 +1,4 @@
-import { nounFor } from '#base/counted.ts';
+import { nounFor } from '#base/plural.ts';
 import type { Source } from '#content/reference/source.ts';
 import { majorOf } from '#content/revision.ts';
 import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
@@ -8,7 +8,7 @@ import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { SourceLine } from '#view/ui/text/source-line.tsx';
 import styles from './card-face.module.css';
-import { EarlierWording } from './earlier-wording.tsx';
+import { EarlierWording } from './outdated-wording.tsx';
 
 interface CardOriginProps {
   readonly card: StudyCard;

@@ -1,16 +1,16 @@
 import { useState } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { partsOfText } from '#content/own-cards/own-card.ts';
-import { missingPartWords } from '#view/features/page/missing-part.tsx';
+import { missingPartWords } from '#view/features/page/download-failure.tsx';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { fileWithImages } from '#device/services/images/image-files.ts';
 import { type Services, useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
 import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
-import { andPictures, missingPictureWords, UNPACK_FOR_ANKI } from '#view/features/backup/picture-words.ts';
+import { andPictures, missingPictureWords, UNPACK_FOR_ANKI } from '#view/features/backup/image-messages.ts';
 import { saveFile } from '#view/features/files/save-file.ts';
 import styles from './card-forms.module.css';
 

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { WordRun } from '#content/own-cards/own-card-sides.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import styles from './formatted-text.module.css';
-import { formulaWords } from './formula-words.ts';
+import { formulaWords } from './formula-speech.ts';
 import type { GAP_COLOUR, mathOf } from './formulas.ts';
 
 interface FormulaProps {

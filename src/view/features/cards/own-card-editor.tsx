@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { cardLengthOf, LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { clozeNumbers } from '#content/own-cards/clozes.ts';
 import type { Deck } from '#content/compiled.ts';
@@ -11,24 +11,24 @@ import { cardFields, tagsIn } from '#study/progress/decks/own-card-fields.ts';
 import { editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
 import { useServices } from '#device/services/services.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { onEnter } from '#view/ui/controls/on-enter.ts';
+import { onEnter } from '#view/ui/controls/enter-key.ts';
 import { DiscardButton, DraftNotice } from '#view/features/writing/draft-controls.tsx';
 import { cardLengthError, draftError, tagsError, withGap, withImages, withPicturesShown } from './card-draft.ts';
 import { CardPrompt } from './card-face.tsx';
 import styles from './card-forms.module.css';
-import { ChoiceField, conceptOptions } from './choice-field.tsx';
+import { ChoiceField, conceptOptions } from './select-field.tsx';
 import { WRITTEN_DECK_NAME } from './deck-names.ts';
-import { DraftOffers } from './draft-offers.tsx';
-import { OwnText } from './own-text.tsx';
+import { DraftOffers } from './unsaved-drafts.tsx';
+import { OwnText } from './own-card-side.tsx';
 import { SaveRow } from './save-row.tsx';
 import { TextField } from './text-field.tsx';
-import { useAddingImages } from './use-adding-images.ts';
+import { useAddingImages } from './use-draft-images.ts';
 import { useOwnCardDraft } from './use-own-card-draft.ts';
-import { useSaving } from './use-saving.tsx';
+import { useSaving } from './use-save-events.tsx';
 
 interface OwnCardEditorProps {
   readonly start: CardText;

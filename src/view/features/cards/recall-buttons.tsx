@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { Button } from '#view/ui/controls/button.tsx';
 import { KeyHint } from '#view/ui/controls/key-hint.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { type CardActions, cardKeys } from './card-keys.ts';
+import { type CardActions, cardKeys } from './card-shortcuts.ts';
 
 /** The buttons and keys of a card that is either missed or known. */
 export function RecallButtons(actions: CardActions): VNode {

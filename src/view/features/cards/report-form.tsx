@@ -7,7 +7,7 @@ import { copied } from '#view/ui/controls/copy-button.tsx';
 import { saveFile } from '#view/features/files/save-file.ts';
 import { DiscardButton, DraftNotice } from '#view/features/writing/draft-controls.tsx';
 import { useFormDraft } from '#view/features/writing/use-form-draft.ts';
-import { mistakeReport, reportAddress } from './mistake-text.ts';
+import { mistakeReport, reportAddress } from './mistake-report.ts';
 
 interface ReportFormProps {
   readonly place: string;

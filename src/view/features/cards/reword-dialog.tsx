@@ -5,7 +5,7 @@ import type { CardRow } from '#study/progress/projections/rows.ts';
 import { deletionOf, editOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import { takeOlderDraft } from '#device/services/device/drafts.ts';
 import { useServices } from '#device/services/services.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { DiscardButton, DraftNotice } from '#view/features/writing/draft-controls.tsx';
@@ -13,7 +13,7 @@ import { useFormDraft, type FormDraft } from '#view/features/writing/use-form-dr
 import { draftError, wordingLengthError } from './card-draft.ts';
 import { SaveRow } from './save-row.tsx';
 import { TextField } from './text-field.tsx';
-import { useSaving } from './use-saving.tsx';
+import { useSaving } from './use-save-events.tsx';
 
 interface RewordDialogProps {
   readonly card: DeckCard;

@@ -1,12 +1,12 @@
 /** What the buttons on a deck, a concept or a filtered list of cards do. */
-import { counted, nounFor } from '#base/counted.ts';
+import { counted, nounFor } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { formatReviewSize, STUDY_MORE, taskWords } from '#view/features/day/step-words.ts';
+import { formatReviewSize, STUDY_MORE, taskWords } from '#view/features/day/task-labels.ts';
 import { reviewForMore } from '#study/planner/review.ts';
 import { type CardFilter, filterCards, queryOfFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
-import { openReview } from '#study/planner/plan.ts';
+import { openReview } from '#study/planner/day-plan.ts';
 import { reviewOfFilter } from '#device/services/cards/read-filtered-review.ts';
 
 export interface StudyAction {

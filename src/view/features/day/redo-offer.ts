@@ -1,5 +1,5 @@
 import type { Redo } from '#study/planner/redo.ts';
-import type { Way } from './step-words.ts';
+import type { Way } from './task-labels.ts';
 
 export interface RedoOffer extends Way {
   readonly title: string;

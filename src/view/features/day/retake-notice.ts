@@ -1,5 +1,5 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import { findRetakeTime, type RetakeTime } from '#study/planner/retake-time.ts';
 
 const endings: Readonly<Record<RetakeTime, string>> = {

@@ -1,5 +1,5 @@
 import { keepLoading, latestLoad, stateOf, useWatched } from '#view/features/page/screen-model.ts';
-import type { Day } from '#study/planner/day.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Services } from '#device/services/services.ts';
 import { readToday } from '#device/services/study/read-day.ts';

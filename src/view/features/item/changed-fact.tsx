@@ -5,7 +5,7 @@ import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import type { ShownTarget } from '#view/figures/pictures/targets.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { AnswerFold } from '#view/ui/answers/other-options.tsx';
-import { withoutStop } from './answer-words.ts';
+import { withoutStop } from './answer-feedback.ts';
 import styles from './item.module.css';
 
 /** After a miss: the fact on which the answer depends, and what the answer would be with another one. */

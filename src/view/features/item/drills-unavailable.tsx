@@ -1,4 +1,4 @@
-import { MissingPart } from '#view/features/page/missing-part.tsx';
+import { MissingPart } from '#view/features/page/download-failure.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
 export function DrillsUnavailable() {

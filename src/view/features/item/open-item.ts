@@ -1,8 +1,8 @@
 import type { ShownParts } from '#study/assessment/item-rules.ts';
-import type { Response } from '#study/assessment/kinds.ts';
+import type { Response } from '#study/assessment/item-kinds.ts';
 import type { Confidence, Marked } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
-import type { AnswerDraft } from './draft.ts';
+import type { AnswerDraft } from './answer-draft.ts';
 
 /** An answer that the learner has given. `confidence` is `null` for a question that does not ask for it. */
 export interface Given extends Marked {

@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
-import { optionsAsRows } from '#study/assessment/arrange-parts.ts';
+import { optionsAsRows } from '#study/assessment/arrange-choices.ts';
 import type { Item } from '#content/questions/item.ts';
-import { isTable } from '#view/figures/pictures/lay-out.ts';
+import { isTable } from '#view/figures/pictures/lay-out-picture.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
-import { logWords } from '#view/figures/pictures/table-words.ts';
+import { logWords } from '#view/figures/pictures/describe-table.ts';
 import type { ShownTarget } from '#view/figures/pictures/targets.tsx';
-import type { AnswerProps } from './drawn-kind.ts';
-import { drawnKindOf } from './kinds.ts';
+import type { AnswerProps } from './item-renderer.ts';
+import { drawnKindOf } from './renderers.ts';
 
 /** The value of `data-diagram`. A solution's picture doesn't count, or the question would move when it's answered. */
 export const diagramOf = (item: Item): 'picture' | undefined =>

@@ -1,6 +1,6 @@
 /** What checks, mixed questions and drills show around their questions. */
 import type { ComponentProps } from 'preact';
-import { Beads } from '#view/ui/drawing/beads.tsx';
+import { Beads } from '#view/ui/drawing/progress-dots.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import styles from './item.module.css';
 

@@ -1,18 +1,18 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import { arrangeParts } from '#study/assessment/arrange-parts.ts';
+import { arrangeParts } from '#study/assessment/arrange-choices.ts';
 import { mark } from '#study/assessment/mark.ts';
 import { hashText } from '#base/random.ts';
 import type { Item } from '#content/questions/item.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { AskedItem } from './asked-item.tsx';
-import { emptyDraft } from './draft.ts';
-import { responseOf } from './kinds.ts';
+import { AskedItem } from './item-question.tsx';
+import { emptyDraft } from './answer-draft.ts';
+import { responseOf } from './renderers.ts';
 import type { QuestionWork } from './open-item.ts';
 
 export interface UnscoredQuestionProps {

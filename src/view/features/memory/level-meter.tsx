@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { strengths, type ConceptLevel } from '#study/progress/memory/concept-level.ts';
 import styles from './level-meter.module.css';
-import { levelWords } from './memory-words.ts';
+import { levelWords } from './memory-labels.ts';
 
 /** A concept's level as a word and up to four bars. While it's fading, they're all grey, and the word is the warning. */
 export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined }): VNode {

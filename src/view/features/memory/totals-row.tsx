@@ -1,4 +1,4 @@
-import { nounFor } from '#base/counted.ts';
+import { nounFor } from '#base/plural.ts';
 import type { Totals } from '#study/progress/course/totals.ts';
 import styles from './totals-row.module.css';
 

@@ -1,6 +1,6 @@
 import { CHECK_ITEMS } from '#study/assessment/check-size.ts';
 import type { ModuleState } from '#study/progress/course/module-state.ts';
-import { Ring } from '#view/ui/drawing/ring.tsx';
+import { Ring } from '#view/ui/drawing/progress-ring.tsx';
 
 /** A node for each question of the best check, lit if it was right. A pass adds the seal, which makes it the module's emblem. */
 export function CheckRing({ state }: { readonly state: ModuleState | undefined }) {

@@ -1,16 +1,16 @@
 import type { ComponentChildren } from 'preact';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Drawings, ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { ModuleState } from '#study/progress/course/module-state.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { WORD_GAP } from '#view/ui/text/word-separator.ts';
 import { pathOfStep } from '#study/progress/course/next-step.ts';
 import { CheckRing, checkWords } from './check-ring.tsx';
-import type { ExtraOffers } from './extra-offers.ts';
+import type { ExtraOffers } from './extra-step-offers.ts';
 import styles from './section-list.module.css';
-import { isDone, type SectionMarks } from './section-marks.ts';
+import { isDone, type SectionMarks } from './section-status.ts';
 
 interface SectionListProps {
   readonly module: ModuleSummary;

@@ -1,7 +1,7 @@
 import type { Ref } from 'preact';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
-import { TextChoice } from '#view/features/writing/text-choice.tsx';
+import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
 import type { Writing } from '#view/features/writing/use-writing.ts';
 import type { NotePlace } from './note.ts';
 import styles from './note.module.css';

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { SubjectKind } from '#study/progress/projections/rows.ts';
-import { onTimePassed } from '#device/services/device/time-passed.ts';
+import { onTimePassed } from '#device/services/device/return-or-day-change.ts';
 import { useServices, type Services } from '#device/services/services.ts';
 
 /** Creates the signal of a model, and a function that replaces some of its fields. */

@@ -5,11 +5,11 @@ import { textsOfSummary } from '#content/lessons/summary.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { hiddenBlank } from '#view/ui/text/markup.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
 import { PrintedBlock, PrintedSteps } from './printed-steps.tsx';
 import styles from './printed-reading.module.css';
-import { References } from '#view/features/reading/references.tsx';
-import { WholeIdea } from '#view/features/reading/whole-idea.tsx';
+import { References } from '#view/features/reading/references-provider.tsx';
+import { WholeIdea } from '#view/features/reading/section-recap.tsx';
 
 interface PrintedSectionProps {
   readonly content: ModuleContent;

@@ -6,7 +6,7 @@ import type { Figure, Run } from '#content/figures/figure.ts';
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
 import type { Block, ScreenBlock } from '#content/lessons/section.ts';
 import { ProseBlock } from '#view/features/reading/prose-block.tsx';
-import { ToldStep } from '#view/features/reading/told-step.tsx';
+import { ToldStep } from '#view/features/reading/step-as-prose.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { seenOnAndWhen } from '#view/figures/transcript/seen-on.ts';
 import { Banner } from '#view/ui/drawing/banner.tsx';

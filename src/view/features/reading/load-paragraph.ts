@@ -1,5 +1,5 @@
 import { blocksOfLesson, blocksOfStep, stepWithBlock, type Lesson } from '#content/lessons/lesson.ts';
-import { proseOf } from '#content/lessons/minutes.ts';
+import { proseOf } from '#content/lessons/blocks.ts';
 import type { Block } from '#content/lessons/section.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 

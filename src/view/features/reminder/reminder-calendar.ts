@@ -2,7 +2,7 @@
  * Writes a calendar file (RFC 5545) with an alarm on each day of reviews. It reads no clock, so the caller passes every
  * time that it needs.
  */
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
 import { nextReviewDay, reviewMinutesOn } from '#study/planner/rhythm.ts';
 import { DAY_MS, localDateOf, studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';

@@ -1,5 +1,5 @@
 /** The hour that a review has offered for the reminder, or that the learner has chosen. Settings begin with it. */
-import { keepText, keptText } from '#device/services/device/kept-text.ts';
+import { keepText, keptText } from '#device/services/device/web-storage.ts';
 
 export const hourWords = (hour: number): string => `${String(hour).padStart(2, '0')}:00`;
 

@@ -3,5 +3,5 @@ export { needsLearner, needsNewToken, statusIn } from '#device/services/sync/syn
 export { useSync } from './use-sync.ts';
 
 export const loadSync = async () => (await import('#device/services/sync/open-sync.ts')).openSync;
-export const loadSyncLine = async () => (await import('./sync-line.tsx')).SyncLine;
-export const loadBeforeLeaving = async () => (await import('./before-leaving.tsx')).BeforeLeaving;
+export const loadSyncLine = async () => (await import('./sync-status-link.tsx')).SyncLine;
+export const loadBeforeLeaving = async () => (await import('./leave-sync-warning.tsx')).BeforeLeaving;

@@ -15,7 +15,7 @@ import {
 import { openDraft } from '#device/services/device/drafts.ts';
 import type { JournalEntry } from '#device/services/journal/journal.ts';
 import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { HashRingBlock } from '#content/figures/hash-ring.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './hash-ring.module.css';
 import { allServers, MANY_POINTS, type Rule, type Server } from './placement.ts';
-import { RingPicture } from './ring-picture.tsx';
+import { RingPicture } from './ring-diagram.tsx';
 import { changeWords, placeKeys, startingRing, toggleServer, type PlacedKey, type RingState } from './ring-state.ts';
 
 const rules: readonly Rule[] = ['remainder', 'one-point', 'many-points'];

@@ -1,5 +1,5 @@
 /** What the reader has done to the ring, and what came of it. */
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { HashRingBlock } from '#content/figures/hash-ring.ts';
 import { allServers, KEY_COUNT, keyHashes, ownersOf, type Rule, type Server } from './placement.ts';
 

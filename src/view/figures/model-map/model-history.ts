@@ -2,7 +2,7 @@
  * Chooses the histories by which the reader gets to know a consistency model, and turns each into a run that the
  * diagram can draw.
  */
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { Run } from '#content/figures/figure.ts';
 import { strongerThan } from '#content/reference/model-order.ts';
 import type { HistoryOperation, Model } from '#content/reference/models.ts';

@@ -8,9 +8,9 @@ import { allImplied, strongerThan } from '#content/reference/model-order.ts';
 import type { Model, ModelsBlock } from '#content/reference/models.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { judgedBy, modelNames } from './model-history.ts';
-import { JudgedHistory } from './judged-history.tsx';
+import { JudgedHistory } from './history-question.tsx';
 import styles from './model-map.module.css';
-import { OrderOfModels } from './order-of-models.tsx';
+import { OrderOfModels } from './model-hierarchy.tsx';
 import { Prose } from '../prose.tsx';
 
 interface ModelMapProps {

@@ -1,6 +1,6 @@
 /** Lays out rows of values as a chart of upright bars and lines. */
 import type { PictureOf } from '#content/figures/picture.ts';
-import { scaleEnd, toneOfAmount } from './amounts.ts';
+import { scaleEnd, toneOfAmount } from './bars.ts';
 import {
   amountWords,
   type Drawn,

@@ -2,7 +2,7 @@
 import type { Point } from '#content/figures/drawing.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
 import { edgeOf, pillWidth, pointAlong } from '#view/ui/drawing/geometry.ts';
-import type { Place } from './network-places.ts';
+import type { Place } from './network-positions.ts';
 import {
   type Area,
   fitsIn,

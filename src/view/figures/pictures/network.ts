@@ -1,7 +1,7 @@
 /** Lays out nodes in rows, with their wires, notes and zones. A ring is rows too, with one or two nodes in each. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { PictureOf, Server } from '#content/figures/picture.ts';
-import { type Place, placesOf } from './network-places.ts';
+import { type Place, placesOf } from './network-positions.ts';
 import { drawWire, type Link, linksOf, roomOfLink } from './network-wires.ts';
 import {
   crownOf,

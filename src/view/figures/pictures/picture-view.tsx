@@ -2,13 +2,13 @@
 import { useMemo, useRef } from 'preact/hooks';
 import type { StepPicture } from '#content/figures/picture.ts';
 import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { type Drawable, fittingWidthPx, isTable, layOut, type Table } from './lay-out.ts';
+import { type Drawable, fittingWidthPx, isTable, layOut, type Table } from './lay-out-picture.ts';
 import styles from './scene.module.css';
 import { SceneCanvas } from './scene.tsx';
 import { linesOf, most, UNIT_PX } from './sketch.ts';
 import { TablePicture } from './table-picture.tsx';
 import { CanvasTarget, needsRoom, type ShownTarget } from './targets.tsx';
-import { expectedRoom, type Room, useRoom } from './use-room.ts';
+import { expectedRoom, type Room, useRoom } from './use-picture-space.ts';
 
 interface PictureViewProps {
   readonly picture: StepPicture;

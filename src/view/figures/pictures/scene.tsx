@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import type { Scene } from '#content/figures/scene.ts';
 import { canvas as canvasClass } from '#view/ui/drawing/canvas.ts';
-import { Cross, Node } from '#view/ui/drawing/parts.tsx';
+import { Cross, Node } from '#view/ui/drawing/shapes.tsx';
 import { layWire, OnWire } from '#view/ui/drawing/drawing-view.tsx';
 import { Wire } from '#view/ui/drawing/wire.tsx';
-import type { Canvas } from './lay-out.ts';
-import { Bar, Chart, Log, Words } from './scene-parts.tsx';
+import type { Canvas } from './lay-out-picture.ts';
+import { Bar, Chart, Log, Words } from './scene-shapes.tsx';
 import styles from './scene.module.css';
 
 interface SceneCanvasProps {

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { canvas } from '#view/ui/drawing/canvas.ts';
-import { Cross, Crown } from '#view/ui/drawing/parts.tsx';
+import { Cross, Crown } from '#view/ui/drawing/shapes.tsx';
 import styles from './table.module.css';
 
 /** Goes inside an element with the class `server`. */

@@ -2,7 +2,7 @@
 import type { Cell } from '#content/figures/picture.ts';
 import type { Target } from '#content/lessons/step.ts';
 import { textWidth } from './text-width.ts';
-import { partOf, type Table } from './lay-out.ts';
+import { partOf, type Table } from './lay-out-picture.ts';
 import { inSlots, LEAST_TARGET_PX, most, sum } from './sketch.ts';
 
 export type Row = Table['rows'][number];

@@ -1,15 +1,15 @@
 /** Draws a table of facts, which a screen reader can walk through, or logs, of which it says each as one sentence. */
 import { indexOfCell } from '#content/figures/picture-changes.ts';
 import type { Server } from '#content/figures/picture.ts';
-import { useIsWide } from '#view/ui/layout/use-media.ts';
-import { partOf, type Table } from './lay-out.ts';
+import { useIsWide } from '#view/ui/layout/use-media-query.ts';
+import { partOf, type Table } from './lay-out-picture.ts';
 import { ServerBadge } from './server-badge.tsx';
 import { sum } from './sketch.ts';
 import { labelOf, layOutTable, LETTERS_PX, type Row, serversOf, type TableLayout } from './table-layout.ts';
-import { cellWords, isCommitted, logWords, serverWords, toneOf } from './table-words.ts';
+import { cellWords, isCommitted, logWords, serverWords, toneOf } from './describe-table.ts';
 import styles from './table.module.css';
 import { CellTarget, needsRoom, type ShownTarget } from './targets.tsx';
-import type { Room } from './use-room.ts';
+import type { Room } from './use-picture-space.ts';
 
 interface TablePictureProps {
   readonly picture: Table;

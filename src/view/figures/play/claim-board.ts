@@ -1,7 +1,7 @@
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { sceneryOfGame, withoutSpareRoom, type Scenery } from '#view/figures/stage/scenery.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import { finalBoard } from './final-board.ts';

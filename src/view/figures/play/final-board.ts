@@ -1,7 +1,7 @@
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { BoardMessage, BoardState, ForbiddenMove, Handle } from '#simulation/simulator/board.ts';
 import type { Replay } from '#simulation/simulator/replay.ts';
-import { boardOfReplay } from '#view/figures/play/board-of-replay.ts';
+import { boardOfReplay } from './replay-board.ts';
 
 /** More messages than this would leave no room for the lesson below the board. */
 const MOST_MESSAGES = 2;

@@ -1,14 +1,14 @@
 /** The rules of a step with moves: what its board shows and offers, and when its goal is won or lost. */
 import { movesOfSolution } from '#content/actions/move.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
-import { allowing } from '#simulation/puzzles/limits.ts';
+import { allowing } from '#simulation/puzzles/puzzle-restrictions.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import type { BoardMessage, Handle } from '#simulation/simulator/board.ts';
 import { lastState, replayAll, type Replay } from '#simulation/simulator/replay.ts';
-import { boardOfReplay } from './board-of-replay.ts';
+import { boardOfReplay } from './replay-board.ts';
 import { boardMoves, type BoardMove } from '#simulation/puzzles/board-moves.ts';
 
 export interface StepPlay {

@@ -1,14 +1,14 @@
 /** Draws a `Run` on the timeline. It doesn't know where the run comes from, and loads neither the simulator nor a board. */
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import type { Run } from '#content/figures/figure.ts';
 import scene from '#view/figures/pictures/scene.module.css';
-import { USUAL, useRoom } from '#view/figures/pictures/use-room.ts';
+import { USUAL, useRoom } from '#view/figures/pictures/use-picture-space.ts';
 import { canvasWidth, isCrowded, LaneNames } from '#view/figures/timeline/lane-names.tsx';
 import { playbackOf } from '#view/figures/timeline/playback.ts';
 import { StoryCanvas } from '#view/figures/timeline/story-canvas.tsx';
-import { storyOfRun } from '#view/figures/timeline/story-of-run.ts';
+import { storyOfRun } from '#view/figures/timeline/run-to-story.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import styles from './run-diagram.module.css';
 import { areaOfEvent, EventTargets, Highlight, Spots, type SpotChoice } from './run-targets.tsx';

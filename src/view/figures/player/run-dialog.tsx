@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks';
-import { leftOut } from '#base/left-out.ts';
+import { leftOut } from '#base/excluded-import.ts';
 import type { Run } from '#content/figures/figure.ts';
 import { RunView } from './run-view.tsx';
 import { useRunPlayer } from './use-run-player.ts';

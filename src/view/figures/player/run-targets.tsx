@@ -1,9 +1,9 @@
 /** What can be tapped or highlighted in the diagram of a run. */
 import type { VNode } from 'preact';
 import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
-import type { Area } from '#view/figures/timeline/sheet.ts';
+import type { Area } from '#view/figures/timeline/timeline-sheet.ts';
 import { SPOT_RADIUS } from '#view/figures/timeline/story-marks.ts';
-import type { Spot } from '#view/figures/timeline/story-of-run.ts';
+import type { Spot } from '#view/figures/timeline/run-to-story.ts';
 import styles from './run-diagram.module.css';
 
 export interface SpotChoice {

@@ -9,7 +9,7 @@ import { classNames } from '#view/ui/styles/class-names.ts';
 import { DEVICE_LIMIT, shownIn } from './figure-question.ts';
 import styles from './proof-panel.module.css';
 import { proofQuestion } from './proof-questions.ts';
-import { formattedCount, verdict } from './proof-words.ts';
+import { formattedCount, verdict } from './proof-text.ts';
 import { storedAnswer, type StoredAnswer } from './stored-answer.ts';
 import { useProof } from './use-proof.ts';
 

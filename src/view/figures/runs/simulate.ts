@@ -14,7 +14,7 @@ import { scriptLine } from '#simulation/simulator/script-line.ts';
 import { anyFault, faultSaid } from '#simulation/simulator/scripted-faults.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
 import { diagramScale, UNITS_A_MOVE } from './diagram-time.ts';
-import { runOfTrace } from './run-of-trace.ts';
+import { runOfTrace } from './trace-to-run.ts';
 
 type Outcome<Value> = Result<Value, SimulationError>;
 type Happenings = readonly Happening<AnyProtocol>[];

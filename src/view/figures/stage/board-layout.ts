@@ -1,7 +1,7 @@
 /** Where the board puts its nodes, and the inboxes through which messages reach them. All numbers are pixels. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
-import { distanceFromLine, halfOf, TARGET, type Link, type Place, type StageRoom } from './places.ts';
+import { distanceFromLine, halfOf, TARGET, type Link, type Place, type StageRoom } from './stage-geometry.ts';
 
 export interface Seat {
   readonly place: Place;

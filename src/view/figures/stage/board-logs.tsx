@@ -5,7 +5,7 @@ import table from '#view/figures/pictures/table.module.css';
 import styles from './board-logs.module.css';
 import { LogEntry } from './log-entry.tsx';
 import { NodeItem, type ShownPosition } from './node-item.tsx';
-import { logWords, roleWords } from './target-words.ts';
+import { logWords, roleWords } from './target-labels.ts';
 import { Target } from './target.tsx';
 
 interface BoardLogsProps extends ShownPosition {

@@ -4,12 +4,12 @@ import type { BoardState, Handle } from '#simulation/simulator/board.ts';
 import { Wire } from '#view/ui/drawing/wire.tsx';
 import { bendOf, crownOf, isClear, type Seat } from './board-layout.ts';
 import styles from './board.module.css';
-import { Flight } from './flight.tsx';
-import { isCutBetween } from '#view/figures/board/message-words.ts';
+import { Flight } from './flying-message.tsx';
+import { isCutBetween } from '#view/figures/board/describe-messages.ts';
 import { ChipTargets, Messages, Routes, type MessagesProps } from './messages.tsx';
-import { along, distinctLinks, styleOf, targetOf, type Link } from './places.ts';
+import { along, distinctLinks, styleOf, targetOf, type Link } from './stage-geometry.ts';
 import { Stage, type StageNode } from './stage.tsx';
-import { hasMark } from '#view/figures/board/tags.ts';
+import { hasMark } from '#view/figures/board/node-tags.ts';
 import { useIsPointing } from './target.tsx';
 
 interface BoardStageProps extends MessagesProps {

@@ -9,7 +9,7 @@ import styles from './board.module.css';
 import { chipsOf } from '#view/figures/board/chips.ts';
 import { FactTable } from './fact-table.tsx';
 import { machineRows } from './machine-rows.ts';
-import { menuParts } from './menu-parts.tsx';
+import { menuParts } from './menu-sections.tsx';
 import { MoveList } from '#view/figures/board/move-list.tsx';
 import { MoveMenu } from './move-menu.tsx';
 import { mostCellsIn, NodeRow } from './node-row.tsx';
@@ -19,13 +19,13 @@ import { SiteMap } from './site-map.tsx';
 import { StageActions } from './stage-actions.tsx';
 import { ticksIn, TickBars } from './tick-bars.tsx';
 import { Disk } from './tag-list.tsx';
-import { tagsOf } from '#view/figures/board/tags.ts';
+import { tagsOf } from '#view/figures/board/node-tags.ts';
 import { Target, useIsPointing } from './target.tsx';
-import { letteringOfPage } from './text-size.ts';
-import { useChipPlaces } from './use-chip-places.ts';
-import { useControls, type BoardControls, type Playable } from './use-controls.ts';
+import { letteringOfPage } from './measure-text.ts';
+import { useChipPlaces } from './use-chip-layout.ts';
+import { useControls, type BoardControls, type Playable } from './use-board-controls.ts';
 import { useFactTable } from './use-fact-table.ts';
-import { useStageRoom } from './use-stage-room.ts';
+import { useStageRoom } from './use-stage-size.ts';
 
 interface BoardProps extends Playable {
   readonly scenery: Scenery;

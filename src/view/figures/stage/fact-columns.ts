@@ -1,6 +1,6 @@
 /** Shares the width of the board between the headings of the table of facts and its servers. All numbers are pixels. */
 import { tagTexts, type FactRow } from './fact-rows.ts';
-import { widthOfText, type Lettering } from './text-size.ts';
+import { widthOfText, type Lettering } from './measure-text.ts';
 
 /** These match `fact-table.module.css`. */
 const TEXT_SIZE = 13;

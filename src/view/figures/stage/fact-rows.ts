@@ -1,6 +1,6 @@
 /** Decides which servers share a table of facts, and which rows that table has. */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { bulkOf, cellPrefix, type Tag } from '#view/figures/board/tags.ts';
+import { bulkOf, cellPrefix, type Tag } from '#view/figures/board/node-tags.ts';
 
 export interface FactRow {
   /** It names the row for a whole run, such as "promised". */

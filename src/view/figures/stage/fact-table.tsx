@@ -6,7 +6,7 @@ import styles from './fact-table.module.css';
 import { rowWords } from '#view/figures/board/node-view.ts';
 import { Cells, Disk } from './tag-list.tsx';
 import { Target } from './target.tsx';
-import { tagWords, type Tag } from '#view/figures/board/tags.ts';
+import { tagWords, type Tag } from '#view/figures/board/node-tags.ts';
 
 interface ServerColumn {
   readonly name: string;

@@ -1,19 +1,19 @@
 /** The messages on the board: a chip for each send, the routes of the selected one, and the fold with all the rest. */
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Point } from '#content/figures/drawing.ts';
 import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
-import { Cross } from '#view/ui/drawing/parts.tsx';
+import { Cross } from '#view/ui/drawing/shapes.tsx';
 import { Wire } from '#view/ui/drawing/wire.tsx';
 import type { Seat } from './board-layout.ts';
 import type { Chip } from '#view/figures/board/chips.ts';
-import { deliveryOf } from '#view/figures/board/choices.ts';
-import { foldedMessages } from './menu-parts.tsx';
-import { isCutBetween } from '#view/figures/board/message-words.ts';
+import { deliveryOf } from '#view/figures/board/move-choices.ts';
+import { foldedMessages } from './menu-sections.tsx';
+import { isCutBetween } from '#view/figures/board/describe-messages.ts';
 import styles from './messages.module.css';
-import { along, styleOf, TARGET, type StageBox } from './places.ts';
-import { chipWords } from './target-words.ts';
+import { along, styleOf, TARGET, type StageBox } from './stage-geometry.ts';
+import { chipWords } from './target-labels.ts';
 import { Target } from './target.tsx';
-import { FOLD, type BoardControls } from './use-controls.ts';
+import { FOLD, type BoardControls } from './use-board-controls.ts';
 
 export interface MessagesProps {
   readonly state: BoardState;

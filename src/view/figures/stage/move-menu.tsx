@@ -2,9 +2,9 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ForbiddenMove } from '#simulation/simulator/board.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import type { Choice } from '#view/figures/board/choices.ts';
+import type { Choice } from '#view/figures/board/move-choices.ts';
 import styles from './move-menu.module.css';
-import type { BoardControls } from './use-controls.ts';
+import type { BoardControls } from './use-board-controls.ts';
 
 /** One node or message, and what can and cannot be done with it. */
 export interface MenuPart {

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { waitingWords } from '#view/figures/board/message-words.ts';
+import { waitingWords } from '#view/figures/board/describe-messages.ts';
 import { nodeSentences, nodeView, withoutFacts } from '#view/figures/board/node-view.ts';
-import { hasMark } from '#view/figures/board/tags.ts';
+import { hasMark } from '#view/figures/board/node-tags.ts';
 import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 

@@ -7,7 +7,7 @@ import { NodeItem } from './node-item.tsx';
 import type { Scenery } from './scenery.ts';
 import { TagList } from './tag-list.tsx';
 import styles from './tags.module.css';
-import { tagsOf, type Tag } from '#view/figures/board/tags.ts';
+import { tagsOf, type Tag } from '#view/figures/board/node-tags.ts';
 import { useIsPointing } from './target.tsx';
 
 export interface NodeRowProps {

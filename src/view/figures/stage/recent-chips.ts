@@ -1,7 +1,7 @@
 /** Chooses the chips that stay in view on a busy board. The fold still offers every move on the others. */
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { Chip } from '#view/figures/board/chips.ts';
-import { choicesOn } from '#view/figures/board/choices.ts';
+import { choicesOn } from '#view/figures/board/move-choices.ts';
 
 /** So many chips are taken in at a glance. */
 const MOST_CHIPS = 3;

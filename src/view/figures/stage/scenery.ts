@@ -6,8 +6,8 @@ import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { gridFor, type StageGrid } from './stage-buttons.ts';
 import { factRows, serversOfOneKind, type FactRow } from './fact-rows.ts';
-import { distinctLinks, type Link } from './places.ts';
-import { bulkOf, tagsOf, type Hidden, type Tag } from '#view/figures/board/tags.ts';
+import { distinctLinks, type Link } from './stage-geometry.ts';
+import { bulkOf, tagsOf, type Hidden, type Tag } from '#view/figures/board/node-tags.ts';
 
 export interface Scenery {
   /** The pairs of nodes that talk to each other. */

@@ -6,9 +6,9 @@ import type { Distances } from '#simulation/simulator/board.ts';
 import { NodeItem, type ShownPosition } from './node-item.tsx';
 import styles from './site-map.module.css';
 import { placementAt } from './stage-buttons.ts';
-import { roleWords } from './target-words.ts';
+import { roleWords } from './target-labels.ts';
 import { Target } from './target.tsx';
-import type { BoardControls } from './use-controls.ts';
+import type { BoardControls } from './use-board-controls.ts';
 import { WaitsTable } from './waits-table.tsx';
 
 interface SiteMapProps extends ShownPosition {

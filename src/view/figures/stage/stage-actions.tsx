@@ -7,7 +7,7 @@ import { FAULTS, faultsAmong } from '#view/figures/timeline/faults.ts';
 import { rowsFor, slotted, type Slotted } from '#view/figures/timeline/slots.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { onGrid, SHARED, stageButtons, type StageButton, type StageGrid } from './stage-buttons.ts';
-import { DROPS, type BoardControls } from './use-controls.ts';
+import { DROPS, type BoardControls } from './use-board-controls.ts';
 
 interface StageActionsProps {
   readonly state: BoardState;

@@ -1,7 +1,7 @@
 /** The buttons below the stage: one for each move that isn't made on a message. */
 import { most } from '#view/figures/pictures/sketch.ts';
 import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
-import type { Offer } from '#view/figures/timeline/offer.ts';
+import type { Offer } from '#view/figures/timeline/move-offer.ts';
 import { rowsFor, type Slotted } from '#view/figures/timeline/slots.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { BoardState, Handle } from '#simulation/simulator/board.ts';

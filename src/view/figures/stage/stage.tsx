@@ -5,10 +5,10 @@
 import type { ComponentChildren } from 'preact';
 import type { DrawnNode, Point } from '#content/figures/drawing.ts';
 import { canvas } from '#view/ui/drawing/canvas.ts';
-import { Cross, Crown, Node } from '#view/ui/drawing/parts.tsx';
+import { Cross, Crown, Node } from '#view/ui/drawing/shapes.tsx';
 import { Wire } from '#view/ui/drawing/wire.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { along, type Link, type Place } from './places.ts';
+import { along, type Link, type Place } from './stage-geometry.ts';
 import styles from './stage.module.css';
 
 export interface StageNode {

@@ -3,7 +3,7 @@ import { classNames } from '#view/ui/styles/class-names.ts';
 import type { RowView } from '#view/figures/board/node-view.ts';
 import styles from './tags.module.css';
 import { Target } from './target.tsx';
-import { cellPrefix, tagWords, type Tag } from '#view/figures/board/tags.ts';
+import { cellPrefix, tagWords, type Tag } from '#view/figures/board/node-tags.ts';
 
 interface TagListProps {
   readonly tags: readonly Tag[];

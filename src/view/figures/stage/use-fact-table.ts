@@ -4,8 +4,8 @@ import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { headingWidth } from './fact-columns.ts';
 import { factRows, type FactRow } from './fact-rows.ts';
 import type { Scenery } from './scenery.ts';
-import { tagsOf, type Tag } from '#view/figures/board/tags.ts';
-import type { Lettering } from './text-size.ts';
+import { tagsOf, type Tag } from '#view/figures/board/node-tags.ts';
+import type { Lettering } from './measure-text.ts';
 
 interface Shown {
   readonly state: BoardState;

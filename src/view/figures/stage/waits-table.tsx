@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { Distances, BoardNode, Waits } from '#simulation/simulator/board.ts';
-import { waitsWords } from './target-words.ts';
+import { waitsWords } from './target-labels.ts';
 import { Target } from './target.tsx';
 
 interface WaitsTableProps {

@@ -2,7 +2,7 @@
 import type { BoardState, Handle } from '#simulation/simulator/board.ts';
 import type { Budget } from '#simulation/simulator/world.ts';
 import { FAULTS, faultsAmong, isFault, type Fault } from './faults.ts';
-import type { BoardButton, Offer } from './offer.ts';
+import type { BoardButton, Offer } from './move-offer.ts';
 
 export interface ActionButton extends BoardButton {
   /** A fault makes no move until its target is tapped. */

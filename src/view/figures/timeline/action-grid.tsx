@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import type { ActionButton } from './action-buttons.ts';
 import type { Fault } from './faults.ts';
-import { keepFocus } from './offer.ts';
+import { keepFocus } from './move-offer.ts';
 import type { Slotted } from './slots.ts';
 import styles from './timeline-board.module.css';
-import { unbroken } from './unbroken.ts';
+import { unbroken } from './name-breaks.ts';
 
 interface ActionGridProps {
   readonly buttons: readonly Slotted<ActionButton>[];

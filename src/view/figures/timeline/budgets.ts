@@ -1,5 +1,5 @@
 /** What a player may do only a limited number of times. */
-import { nounFor } from '#base/counted.ts';
+import { nounFor } from '#base/plural.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { Budget, World } from '#simulation/simulator/world.ts';

@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { whatToTap, type Offer } from './offer.ts';
+import { whatToTap, type Offer } from './move-offer.ts';
 import styles from './timeline-board.module.css';
 
 /** Says what the last tap on a board did. */

@@ -1,7 +1,7 @@
 /** Chooses what a timeline says about the state of one machine. */
 import type { ComposedFact, RunTimeline } from '#content/simulations/run-timeline.ts';
 import type { Marks } from '#view/figures/play/marks.ts';
-import { cellWords, tagPhrase, tagsOf, type Hidden, type Tag } from '#view/figures/board/tags.ts';
+import { cellWords, tagPhrase, tagsOf, type Hidden, type Tag } from '#view/figures/board/node-tags.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { filledIn, valuesIn, type Values } from '#simulation/puzzles/phrases.ts';
 

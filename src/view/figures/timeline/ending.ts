@@ -1,7 +1,7 @@
 /** Edits the story of a run that is over, so that its cause and its outcome stand out. */
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
-import { isCutBetween } from '#view/figures/board/message-words.ts';
+import { isCutBetween } from '#view/figures/board/describe-messages.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { decidingFacts, drawnLabel, type Telling } from './deciding-facts.ts';
 import { valuesIn } from '#simulation/puzzles/phrases.ts';

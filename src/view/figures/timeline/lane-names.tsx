@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import type { Room } from '#view/figures/pictures/use-room.ts';
-import { Crown } from '#view/ui/drawing/parts.tsx';
+import type { Room } from '#view/figures/pictures/use-picture-space.ts';
+import { Crown } from '#view/ui/drawing/shapes.tsx';
 import type { Story } from './story.ts';
 import styles from './timeline.module.css';
 

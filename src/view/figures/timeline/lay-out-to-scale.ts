@@ -1,9 +1,9 @@
 /** Lays out a story that has a time axis. Every event is drawn at its exact time, and only its words move aside. */
 import { most, write } from '#view/figures/pictures/sketch.ts';
-import { fullSpan, labelOn, type Label } from './labels.ts';
+import { fullSpan, labelOn, type Label } from './label-layout.ts';
 import { drawRow, finishedLayout, type StoryLayout } from './lay-out-story.ts';
-import { rowsOf, type Row } from './rows.ts';
-import { boxBetween, claim, emptySheet, type Area, type Box, type Sheet } from './sheet.ts';
+import { rowsOf, type Row } from './story-rows.ts';
+import { boxBetween, claim, emptySheet, type Area, type Box, type Sheet } from './timeline-sheet.ts';
 import { drawSlant } from './story-messages.ts';
 import type { Passage, Story, StoryEvent } from './story.ts';
 

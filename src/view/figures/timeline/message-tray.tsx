@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
 import { envelopeAt } from './envelope.ts';
 import type { Fault } from './faults.ts';
-import { keepFocus } from './offer.ts';
+import { keepFocus } from './move-offer.ts';
 import type { Slotted } from './slots.ts';
 import styles from './timeline-board.module.css';
 import type { TrayButton } from './tray-buttons.ts';
-import { unbroken } from './unbroken.ts';
+import { unbroken } from './name-breaks.ts';
 
 interface MessageTrayProps {
   readonly buttons: readonly Slotted<TrayButton>[];

@@ -1,7 +1,7 @@
 /** Tells the reader what has scrolled out of the top of a timeline. */
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { TurningPoint } from './story-words.ts';
+import type { TurningPoint } from './describe-story.ts';
 import styles from './timeline.module.css';
 
 interface MarkerProps {

@@ -1,6 +1,6 @@
 import { layOutStory, type StoryLayout } from './lay-out-story.ts';
 import { scaledLayout } from './lay-out-to-scale.ts';
-import { eventsUpTo } from './rows.ts';
+import { eventsUpTo } from './story-rows.ts';
 import type { Story, StoryEvent } from './story.ts';
 
 const SPACING = 4;

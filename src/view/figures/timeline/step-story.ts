@@ -4,12 +4,12 @@ import type { AskOf } from '#content/lessons/step.ts';
 import { replayOf, stepBoard, type StepPlay } from '#view/figures/play/step-play.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { CLOCK, ROLE, type Hidden } from '#view/figures/board/tags.ts';
+import { CLOCK, ROLE, type Hidden } from '#view/figures/board/node-tags.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import { isMissed, withEnding } from './ending.ts';
 import { faultsAmong } from './faults.ts';
 import { storyOf, withMessagesOf, withReceivers, type Story, type StoryEvent } from './story.ts';
-import { boardSetting, type BoardSetting } from './board-setting.ts';
+import { boardSetting, type BoardSetting } from './board-config.ts';
 
 /** A node lists its most important facts first. */
 const MAIN_FACTS = 2;

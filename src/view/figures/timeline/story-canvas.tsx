@@ -3,17 +3,17 @@
  * all wires of one kind are a single path, and a label keeps its element when it moves.
  */
 import type { ComponentChildren, VNode } from 'preact';
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import type { Point } from '#content/figures/drawing.ts';
 import type { Scene } from '#content/figures/scene.ts';
 import { PILL_LINE } from '#view/figures/pictures/pill-size.ts';
-import { Bar, Words } from '#view/figures/pictures/scene-parts.tsx';
+import { Bar, Words } from '#view/figures/pictures/scene-shapes.tsx';
 import sceneCss from '#view/figures/pictures/scene.module.css';
 import { canvas as canvasClass } from '#view/ui/drawing/canvas.ts';
-import { Cross, Node } from '#view/ui/drawing/parts.tsx';
+import { Cross, Node } from '#view/ui/drawing/shapes.tsx';
 import { envelopeAt } from './envelope.ts';
 import type { StoryLayout } from './lay-out-story.ts';
-import type { Shape } from './sheet.ts';
+import type { Shape } from './timeline-sheet.ts';
 import styles from './timeline.module.css';
 
 interface StoryCanvasProps {

@@ -2,8 +2,8 @@
 import type { DrawnCell } from '#content/figures/figure.ts';
 import { linesOf, most, onCanvas, sum, widthOf } from '#view/figures/pictures/sketch.ts';
 import { PILL_LINE, pillSize } from '#view/figures/pictures/pill-size.ts';
-import { pillOn, spanOf, type Label, type Span } from './labels.ts';
-import { claim, type Box, type Sheet } from './sheet.ts';
+import { pillOn, spanOf, type Label, type Span } from './label-layout.ts';
+import { claim, type Box, type Sheet } from './timeline-sheet.ts';
 import type { EventOf } from './story.ts';
 
 type Fact = EventOf<'fact'>;

@@ -1,8 +1,8 @@
 /** Draws the events that are only words or a sign: actions, faults, notes and the spots of a question. */
-import { listed } from '#base/listed.ts';
-import { fullSpan, labelBeside, labelOn, spanOf } from './labels.ts';
-import type { Row } from './rows.ts';
-import { boxBetween, claim, placeEvent, type Sheet } from './sheet.ts';
+import { listed } from '#base/format-list.ts';
+import { fullSpan, labelBeside, labelOn, spanOf } from './label-layout.ts';
+import type { Row } from './story-rows.ts';
+import { boxBetween, claim, placeEvent, type Sheet } from './timeline-sheet.ts';
 import type { EventOf, Story, StoryEvent } from './story.ts';
 
 export type Link = EventOf<'cut' | 'heal'>;

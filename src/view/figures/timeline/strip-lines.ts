@@ -1,8 +1,8 @@
 /** Chooses the few facts that the strip shows for a machine. */
-import { cellWords, tagPhrase, tagsOf, type Tag } from '#view/figures/board/tags.ts';
+import { cellWords, tagPhrase, tagsOf, type Tag } from '#view/figures/board/node-tags.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { stripFacts, type Telling } from './deciding-facts.ts';
-import { unbroken } from './unbroken.ts';
+import { unbroken } from './name-breaks.ts';
 
 export interface StripSetting {
   readonly telling: Telling;

@@ -1,11 +1,11 @@
 /** The buttons at the end of the lanes: the messages in flight, or the targets of a fault. */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
-import { choicesOn, forbiddenOn } from '#view/figures/board/choices.ts';
-import { messageWords } from '#view/figures/board/message-words.ts';
+import { choicesOn, forbiddenOn } from '#view/figures/board/move-choices.ts';
+import { messageWords } from '#view/figures/board/describe-messages.ts';
 import type { BoardMessage } from '#simulation/simulator/board.ts';
 import type { Fault } from './faults.ts';
 import { labelMessages } from './message-labels.ts';
-import type { BoardButton, Offer } from './offer.ts';
+import type { BoardButton, Offer } from './move-offer.ts';
 
 export interface TrayButton extends BoardButton {
   /** The machine in whose lane it stands. */

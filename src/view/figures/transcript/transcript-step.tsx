@@ -1,5 +1,5 @@
 import type { RecordedStep } from '#content/figures/record.ts';
-import { eventSentence } from './event-sentence.ts';
+import { eventSentence } from './describe-event.ts';
 import { Prose } from '../prose.tsx';
 import styles from './transcript.module.css';
 

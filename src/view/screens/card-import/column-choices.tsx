@@ -1,15 +1,15 @@
 import { useState } from 'preact/hooks';
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import { ALL_OTHERS, type Columns } from '#study/card-files/columns.ts';
 import { readField } from '#study/card-files/html-text.ts';
 import { MOST_COLUMNS } from '#study/card-files/limits.ts';
 import { isCustomSeparator } from '#study/card-files/separator.ts';
 import type { TableGuesses } from '#device/services/cards/source-preview.ts';
 import forms from '#view/features/cards/card-forms.module.css';
-import { ChoiceField } from '#view/features/cards/choice-field.tsx';
+import { ChoiceField } from '#view/features/cards/select-field.tsx';
 import type { ImportModel } from './import-model.ts';
-import { shortened } from './import-words.ts';
-import type { ImportChoices } from './preview.ts';
+import { shortened } from './import-messages.ts';
+import type { ImportChoices } from './load-preview.ts';
 import { SeparatorFields } from './separator-choices.tsx';
 
 const roles = [

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { PackageDeck } from '#device/services/cards/package-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FoldRow } from '#view/features/page/fold-row.tsx';
+import { FoldRow } from '#view/features/page/collapsible-row.tsx';
 import { Tick } from './column-choices.tsx';
 import type { ImportModel } from './import-model.ts';
 

@@ -1,4 +1,4 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import styles from './import-screen.module.css';
 

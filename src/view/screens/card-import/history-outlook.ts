@@ -1,4 +1,4 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
 import { isWeekly, reviewMinutesOn } from '#study/planner/rhythm.ts';
 import { minutesForCards } from '#study/scheduling/review-time.ts';

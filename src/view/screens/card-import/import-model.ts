@@ -1,6 +1,6 @@
 /** The steps of an import: choosing files or pasting text, the preview, and the result, which can be undone. */
 import { signal } from '@preact/signals';
-import { missingPartWords } from '#view/features/page/missing-part.tsx';
+import { missingPartWords } from '#view/features/page/download-failure.tsx';
 import { notingInterruption } from '#device/services/backup/interruptions.ts';
 import { applyImport, undoImport } from '#device/services/cards/card-import.ts';
 import { imagesOfPlan, type NamedImage, storeImages } from '#device/services/cards/import-images.ts';
@@ -10,8 +10,8 @@ import { type Chosen, openSource, type ImportSource } from '#device/services/car
 import { openDraft } from '#device/services/device/drafts.ts';
 import type { Services } from '#device/services/services.ts';
 import { interruptibly } from '#device/services/study/interruptible.ts';
-import { type ImportError, refusalWords } from './import-words.ts';
-import { type ImportChoices, type Preview, previewOf } from './preview.ts';
+import { type ImportError, refusalWords } from './import-messages.ts';
+import { type ImportChoices, type Preview, previewOf } from './load-preview.ts';
 
 export interface PreviewStep {
   readonly kind: 'preview';

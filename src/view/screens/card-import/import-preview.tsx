@@ -1,6 +1,6 @@
 import { type Signal, useSignal } from '@preact/signals';
 import { useMemo, useState } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { imagesOfPlan } from '#device/services/cards/import-images.ts';
 import {
   changedOf,
@@ -13,20 +13,20 @@ import {
   withPairsParted,
   withUnmatchedAway,
 } from '#device/services/cards/import-plan.ts';
-import { ChoiceField } from '#view/features/cards/choice-field.tsx';
+import { ChoiceField } from '#view/features/cards/select-field.tsx';
 import { DeckNameField } from '#view/features/cards/deck-name-field.tsx';
-import { FoldRow, Rows } from '#view/features/page/fold-row.tsx';
+import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
 import { ColumnChoices, tableWords, Tick } from './column-choices.tsx';
 import { DeckChoices } from './deck-choices.tsx';
 import { HistoryChoice } from './history-choice.tsx';
 import type { ImportModel, PreviewStep } from './import-model.ts';
 import { Spoken } from './import-status.tsx';
-import { isLeftOut, lossWords, previewWords, TOO_MANY_IN_DECKS } from './import-words.ts';
+import { isLeftOut, lossWords, previewWords, TOO_MANY_IN_DECKS } from './import-messages.ts';
 import { MergeChoices } from './merge-choices.tsx';
 import { PreviewCards, WithFilePictures } from './preview-cards.tsx';
-import { PreviewFoot } from './preview-foot.tsx';
-import { ReadingChoices } from './reading-choices.tsx';
-import { hasRemarkLists, RemarkLists, unmatchedOf } from './remark-lists.tsx';
+import { PreviewFoot } from './preview-footer.tsx';
+import { ReadingChoices } from './parsing-choices.tsx';
+import { hasRemarkLists, RemarkLists, unmatchedOf } from './warning-lists.tsx';
 import { ChangedCards, ContinuedChoice, PairChoices } from './update-choices.tsx';
 
 export function ImportPreview({ model, step }: { readonly model: ImportModel; readonly step: PreviewStep }) {

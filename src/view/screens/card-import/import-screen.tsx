@@ -1,14 +1,14 @@
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { nounFor } from '#base/counted.ts';
+import { nounFor } from '#base/plural.ts';
 import { queryOfFilter } from '#device/services/cards/card-filter.ts';
 import { importDeck } from '#device/services/cards/decks.ts';
 import { countCards, renamesDeck, schedulesOf } from '#device/services/cards/import-plan.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Ring } from '#view/ui/drawing/ring.tsx';
-import { Foot } from '#view/ui/layout/foot.tsx';
+import { Ring } from '#view/ui/drawing/progress-ring.tsx';
+import { Foot } from '#view/ui/layout/footer.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { createImportModel, type ImportedStep, type ImportModel } from './import-model.ts';
@@ -16,7 +16,7 @@ import { ImportPreview } from './import-preview.tsx';
 import styles from './import-screen.module.css';
 import { ImportStart } from './import-start.tsx';
 import { ImportStatus, Spoken } from './import-status.tsx';
-import { importedWords } from './import-words.ts';
+import { importedWords } from './import-messages.ts';
 
 export const importScreen: Screen<null> = {
   // The preview needs the deck. It is loaded here, so that the page says so if the deck is unavailable.

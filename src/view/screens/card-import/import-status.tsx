@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { Rail } from '#view/ui/charts/rail.tsx';
+import { Rail } from '#view/ui/charts/progress-bar.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';

@@ -1,17 +1,17 @@
 import { useState } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
-import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { counted } from '#base/plural.ts';
+import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
 import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import type { SideVersion } from '#content/own-cards/own-card-difference.ts';
+import type { SideVersion } from '#content/own-cards/own-card-diff.ts';
 import type { Texts } from '#study/progress/writing/writing.ts';
 import { countCards, type ImportPlan, type PlannedText, shortenedOf } from '#device/services/cards/import-plan.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { ComparedSide } from '#view/features/cards/compared-side.tsx';
+import { ComparedSide } from '#view/features/cards/card-side-diff.tsx';
 import { Tick } from './column-choices.tsx';
 import styles from './import-screen.module.css';
-import { shortened } from './import-words.ts';
+import { shortened } from './import-messages.ts';
 
 const CONFLICTS_AT_ONCE = 20;
 

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { ok } from '#base/result.ts';
 import type { FileCard } from '#study/card-files/file-card.ts';
-import { filledCells } from '#study/card-files/rows.ts';
+import { filledCells } from '#study/card-files/source-rows.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { partsOfText } from '#content/own-cards/own-card.ts';
 import { imageInSource } from '#device/services/cards/import-images.ts';
@@ -10,7 +10,7 @@ import { type Services, ServicesContext, useServices } from '#device/services/se
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import type { PreviewStep } from './import-model.ts';
 import styles from './import-screen.module.css';
-import { shortened } from './import-words.ts';
+import { shortened } from './import-messages.ts';
 
 export function PreviewCards({ step }: { readonly step: PreviewStep }) {
   const { firstCards, hasMoreCards } = step.preview;

@@ -2,7 +2,7 @@
 import { separators } from '#study/card-files/separator.ts';
 import type { TableGuesses } from '#device/services/cards/source-preview.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
-import { ChoiceField } from '#view/features/cards/choice-field.tsx';
+import { ChoiceField } from '#view/features/cards/select-field.tsx';
 import type { ImportModel } from './import-model.ts';
 
 interface SeparatorProps {

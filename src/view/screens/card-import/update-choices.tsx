@@ -1,19 +1,19 @@
 /** What the learner decides about a file that is a newer version of an earlier import. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
-import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { counted } from '#base/plural.ts';
+import { plainWordsOf } from '#content/own-cards/card-plain-text.ts';
 import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import type { Texts } from '#study/progress/writing/writing.ts';
 import type { ImportPlan, PlannedText } from '#device/services/cards/import-plan.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { ComparedSide } from '#view/features/cards/compared-side.tsx';
+import { ComparedSide } from '#view/features/cards/card-side-diff.tsx';
 import { Tick } from './column-choices.tsx';
 import type { ImportModel } from './import-model.ts';
 import styles from './import-screen.module.css';
-import { shortened } from './import-words.ts';
+import { shortened } from './import-messages.ts';
 
 /** No answer is chosen beforehand, because a stored card only changes without an id once the learner has said yes. */
 export function ContinuedChoice({ model, plan }: { readonly model: ImportModel; readonly plan: ImportPlan }) {

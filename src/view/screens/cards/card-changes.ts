@@ -1,5 +1,5 @@
 /** What can be done to many cards at once. Each change knows the events that undo it, except for a reset. */
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';

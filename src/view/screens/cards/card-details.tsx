@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { majorOf } from '#content/revision.ts';
-import { lengthWords } from '#view/features/memory/memory-words.ts';
-import { dateWords } from '#view/features/words/date-words.ts';
+import { lengthWords } from '#view/features/memory/memory-labels.ts';
+import { dateWords } from '#view/features/formatting/format-date.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
@@ -13,12 +13,12 @@ import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { CardOrigin } from '#view/features/cards/card-origin.tsx';
-import { EarlierWording } from '#view/features/cards/earlier-wording.tsx';
+import { EarlierWording } from '#view/features/cards/outdated-wording.tsx';
 import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
-import { TaughtParagraph } from '#view/features/reading/taught-paragraph.tsx';
-import { TextChoice } from '#view/features/writing/text-choice.tsx';
+import { TaughtParagraph } from '#view/features/reading/lesson-excerpt.tsx';
+import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
 import { type CardChange, changesFor } from './card-changes.ts';
-import { aboutCard } from './card-words.ts';
+import { aboutCard } from './describe-card.ts';
 import styles from './cards-screen.module.css';
 import { ChangeButtons } from './change-buttons.tsx';
 

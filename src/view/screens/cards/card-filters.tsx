@@ -4,9 +4,9 @@ import { type CardFilter, type CardState, noFilter } from '#device/services/card
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { importDeck } from '#device/services/cards/decks.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { useMedia } from '#view/ui/layout/use-media.ts';
+import { useMedia } from '#view/ui/layout/use-media-query.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { ChoiceField, conceptOptions } from '#view/features/cards/choice-field.tsx';
+import { ChoiceField, conceptOptions } from '#view/features/cards/select-field.tsx';
 import styles from './cards-screen.module.css';
 import { importName, writtenDeck } from './named-decks.ts';
 

@@ -4,7 +4,7 @@ import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CardLine } from '#view/features/cards/card-line.tsx';
 import { useShownRows } from '#view/features/page/list-state.ts';
-import { aboutCard } from './card-words.ts';
+import { aboutCard } from './describe-card.ts';
 import styles from './cards-screen.module.css';
 import type { NamedDeck } from './named-decks.ts';
 

@@ -7,10 +7,10 @@ import { type CardList, readCardList } from '#device/services/cards/card-list.ts
 import { type FirstCards, readFirstCards } from '#device/services/cards/first-cards.ts';
 import type { Services } from '#device/services/services.ts';
 import { interruptibly } from '#device/services/study/interruptible.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
-import { storageErrorWords } from '#view/features/saving/storage-error-words.ts';
+import { storageErrorWords } from '#view/features/saving/describe-storage-error.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import type { CardChange } from './card-changes.ts';
 

@@ -24,7 +24,7 @@ import {
   pathOfDeck,
   writtenDeck,
 } from './named-decks.ts';
-import { useCardsAddress } from './use-cards-address.ts';
+import { useCardsAddress } from './use-cards-url.ts';
 
 export const cardsScreen: Screen<CardsData> = {
   load: async (_params, content) => {

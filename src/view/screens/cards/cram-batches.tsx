@@ -1,9 +1,9 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { BATCH_CARDS, type Cram, doneCount, hasBatches } from '#study/scheduling/cram.ts';
 import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Foot } from '#view/ui/layout/foot.tsx';
+import { Foot } from '#view/ui/layout/footer.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { Milestone } from '#view/ui/layout/milestone.tsx';

@@ -1,4 +1,4 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { queryOfFilter } from '#device/services/cards/card-filter.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';

@@ -10,11 +10,11 @@ import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
-import { prepareCards } from '#view/features/cards/prepare-cards.ts';
+import { prepareCards } from '#view/features/cards/preload-renderers.ts';
 import { keepLoading, stateOf } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { cardsToCram, startsWithCore, TICKED_CARDS, TICKED_QUERY } from './cram-round.ts';
-import { keepRound, keptRound, type CramRound } from './kept-rounds.ts';
+import { keepRound, keptRound, type CramRound } from './saved-rounds.ts';
 
 interface CramState {
   readonly collection: CardList['collection'] | null;

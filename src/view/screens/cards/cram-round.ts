@@ -5,7 +5,7 @@ import { type CardFilter, filterCards, filterOfQuery, queryOfFilter } from '#dev
 import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
 import { statusOf } from '#device/services/cards/card-status.ts';
 import type { EntryKey, NavigationService } from '#device/services/device/navigation-service.ts';
-import { keepRound, keptRound } from './kept-rounds.ts';
+import { keepRound, keptRound } from './saved-rounds.ts';
 
 /** Ticked cards are too many for an address, so the list hands them over to the history entry of the round. */
 export const TICKED_QUERY = '?ticked';

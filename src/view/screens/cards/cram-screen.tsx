@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { TrackIndex } from '#content/compiled.ts';
 import { BATCH_CARDS, type Cram, doneCount, hasBatches } from '#study/scheduling/cram.ts';
 import { filterOfQuery, pageOfFilter } from '#device/services/cards/card-filter.ts';
@@ -10,9 +10,9 @@ import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { type Bead, Beads } from '#view/ui/drawing/beads.tsx';
+import { type Bead, Beads } from '#view/ui/drawing/progress-dots.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
-import { Foot } from '#view/ui/layout/foot.tsx';
+import { Foot } from '#view/ui/layout/footer.tsx';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { CardOrigin } from '#view/features/cards/card-origin.tsx';
 import { CardSurface } from '#view/features/cards/card-surface.tsx';
@@ -21,14 +21,14 @@ import { PageHeader } from '#view/features/page/page-header.tsx';
 import { useWatched } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { announceUndo } from '#view/features/cards/card-keys.ts';
+import { announceUndo } from '#view/features/cards/card-shortcuts.ts';
 import { RecallButtons } from '#view/features/cards/recall-buttons.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from './cards-screen.module.css';
 import { CramOutlook, CramRest, OptionalOffer } from './cram-batches.tsx';
 import { type CramModel, createCramModel } from './cram-model.ts';
-import type { CramRound } from './kept-rounds.ts';
+import type { CramRound } from './saved-rounds.ts';
 
 export const cramScreen: Screen<TrackIndex> = {
   isFocused: true,

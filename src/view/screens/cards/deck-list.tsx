@@ -1,25 +1,25 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { cramAction, reviewAction } from '#view/features/cards/study-actions.ts';
-import { comingWords } from '#view/features/day/left-words.ts';
-import { STUDY_MORE } from '#view/features/day/step-words.ts';
+import { comingWords } from '#view/features/day/outlook-text.ts';
+import { STUDY_MORE } from '#view/features/day/task-labels.ts';
 import { LevelMeter } from '#view/features/memory/level-meter.tsx';
-import { Rows } from '#view/features/page/fold-row.tsx';
+import { Rows } from '#view/features/page/collapsible-row.tsx';
 import grid from '#view/features/page/tile-grid.module.css';
 import { begunRows, conceptLevels } from '#study/progress/memory/concept-level.ts';
 import { isDueBy } from '#study/scheduling/next-day.ts';
-import { cardsOfConcept } from '#study/planner/cards-of-concept.ts';
+import { cardsOfConcept } from '#study/planner/concept-cards.ts';
 import { noFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { countDecks, type DeckCounts, emptyDeck } from '#device/services/cards/decks.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { planOf } from '#study/planner/plan.ts';
+import { planOf } from '#study/planner/day-plan.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import { CardsFoot } from './cards-foot.tsx';
+import { CardsFoot } from './cards-footer.tsx';
 import type { CardsModel } from './cards-model.ts';
 import styles from './decks.module.css';
 import {
@@ -31,7 +31,7 @@ import {
   pathOfDeck,
   writtenDeck,
 } from './named-decks.ts';
-import { ALL_QUERY } from './use-cards-address.ts';
+import { ALL_QUERY } from './use-cards-url.ts';
 
 interface DeckListProps {
   readonly model: CardsModel;

@@ -6,7 +6,7 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import { ExportChosen } from './cards-foot.tsx';
+import { ExportChosen } from './cards-footer.tsx';
 import type { CardsModel } from './cards-model.ts';
 import { RenameDialog } from './deck-renaming.tsx';
 import { RemoveDialog, SplitDialog } from './import-dialogs.tsx';

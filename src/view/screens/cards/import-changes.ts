@@ -1,6 +1,6 @@
 /** What can be done to an import as a whole. Every change can be undone. */
 import { checksumOf } from '#base/checksum.ts';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import { deckNamed, numberedName, storedNameOf } from '#study/progress/decks/deck-naming.ts';
 import { type Import, importChanged, keysOnlyOf, labelOn } from '#study/progress/decks/imports.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import type { Import } from '#study/progress/decks/imports.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';

@@ -1,7 +1,7 @@
 /** A search of the cards also finds the learner's wording of a retired card, which isn't in the list any more. */
 import type { VNode } from 'preact';
-import { counted } from '#base/counted.ts';
-import { Rows } from '#view/features/page/fold-row.tsx';
+import { counted } from '#base/plural.ts';
+import { Rows } from '#view/features/page/collapsible-row.tsx';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { hasAllTerms } from '#device/services/cards/card-query.ts';
 import { findRetiredWordings, type RetiredWording } from '#device/services/cards/retired-cards.ts';

@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/counted.ts';
-import { nameOfQuestion } from '#content/questions/question-words.ts';
+import { counted } from '#base/plural.ts';
+import { nameOfQuestion } from '#content/questions/question-text.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { WORD_GAP } from '#view/ui/text/word-separator.ts';
 import type { CheckModel } from './check-model.ts';
 import { missingQuestionWords } from './missing-question.ts';
 

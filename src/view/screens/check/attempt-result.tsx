@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { resultOf } from '#study/assessment/check-attempt.ts';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -12,8 +12,8 @@ import { useDay } from '#view/features/day/use-day.ts';
 import { AnswerList } from './answer-list.tsx';
 import styles from './check-screen.module.css';
 import { findModuleFailedToday } from './failed-today.ts';
-import { resultWords, testedOutWords } from './result-words.ts';
-import { readingListOf, ResultWays, type ResultProps } from './result-ways.tsx';
+import { resultWords, testedOutWords } from './result-messages.ts';
+import { readingListOf, ResultWays, type ResultProps } from './result-actions.tsx';
 
 /** The result of an attempt: the score, each missed idea, and the ways on. */
 export function AttemptResult(props: ResultProps): VNode {

@@ -1,10 +1,10 @@
-import { arrangeParts } from '#study/assessment/arrange-parts.ts';
+import { arrangeParts } from '#study/assessment/arrange-choices.ts';
 import { mark } from '#study/assessment/mark.ts';
 import { hashText } from '#base/random.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { CheckAnswer } from '#study/assessment/check-attempt.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
-import { draftOf, emptyDraft } from '#view/features/item/draft.ts';
+import { draftOf, emptyDraft } from '#view/features/item/answer-draft.ts';
 import type { OpenItem } from '#view/features/item/open-item.ts';
 
 export interface OpenCheckItem extends OpenItem {

@@ -1,4 +1,4 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { CHECK_ITEMS } from '#study/assessment/check-size.ts';
 import { itemsOnMainSteps } from '#study/assessment/main-items.ts';
 import { situationsOf } from '#study/assessment/twins.ts';
@@ -10,7 +10,7 @@ import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Foot } from '#view/ui/layout/foot.tsx';
+import { Foot } from '#view/ui/layout/footer.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
@@ -18,7 +18,7 @@ import { DrillsUnavailable } from '#view/features/item/drills-unavailable.tsx';
 import { ConceptTile } from '#view/features/modules/concept-tile.tsx';
 import grid from '#view/features/page/tile-grid.module.css';
 import { openAttempt } from '#study/assessment/check-attempt.ts';
-import { datedWords } from '#view/features/words/date-words.ts';
+import { datedWords } from '#view/features/formatting/format-date.ts';
 import type { CheckModel } from './check-model.ts';
 
 interface CheckStartProps {

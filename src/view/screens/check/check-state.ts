@@ -1,6 +1,6 @@
 /** The state of the screen of a check and its transitions. They are pure, so the model does all reading and writing. */
 import { mark } from '#study/assessment/mark.ts';
-import type { Response } from '#study/assessment/kinds.ts';
+import type { Response } from '#study/assessment/item-kinds.ts';
 import { listAnswersBySection } from '#study/assessment/reading-list.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import type { CheckBank } from '#content/compiled.ts';
@@ -17,10 +17,10 @@ import {
 } from '#study/assessment/check-attempt.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
-import type { DrillOf, DrillOptions } from '#study/assessment/drill-head.ts';
+import type { DrillOf, DrillOptions } from '#study/assessment/drill-metadata.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
-import type { AnswerDraft } from '#view/features/item/draft.ts';
-import { responseOf } from '#view/features/item/kinds.ts';
+import type { AnswerDraft } from '#view/features/item/answer-draft.ts';
+import { responseOf } from '#view/features/item/renderers.ts';
 import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';
 
 export interface CheckState {

@@ -1,7 +1,7 @@
 /** What the device keeps of a visit to a check: the question on the screen, with what the learner has entered there. */
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { digestOf } from '#device/services/device/visits.ts';
-import { emptyDraft } from '#view/features/item/draft.ts';
+import { emptyDraft } from '#view/features/item/answer-draft.ts';
 import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';
 import { itemWithId, type CheckState } from './check-state.ts';
 

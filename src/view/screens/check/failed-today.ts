@@ -1,5 +1,5 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import { isListed } from '#study/progress/course/standing.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { studyDayOf } from '#study/scheduling/study-day.ts';

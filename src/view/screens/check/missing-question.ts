@@ -1,5 +1,5 @@
 import type { CheckBank } from '#content/compiled.ts';
-import { parseDrillId } from '#study/assessment/drill-head.ts';
+import { parseDrillId } from '#study/assessment/drill-metadata.ts';
 
 /** Why a stored attempt cannot show one of its questions: an update has retired it, or its drill did not load. */
 export function missingQuestionWords(id: string, bank: CheckBank): string {

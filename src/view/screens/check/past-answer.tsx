@@ -1,10 +1,10 @@
 import type { CheckBank } from '#content/compiled.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
-import { AskedItem } from '#view/features/item/asked-item.tsx';
+import { AskedItem } from '#view/features/item/item-question.tsx';
 import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
 import { answeredItem } from './check-item.ts';
 import type { CheckModel } from './check-model.ts';
 import { missingQuestionWords } from './missing-question.ts';

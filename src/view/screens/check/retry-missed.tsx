@@ -5,11 +5,11 @@ import { visitRecord } from '#device/services/device/visits.ts';
 import { useServices } from '#device/services/services.ts';
 import type { QuestionWork } from '#view/features/item/open-item.ts';
 import { stateOf } from '#view/features/page/screen-model.ts';
-import { ReturningQuestion } from '#view/features/item/returning-question.tsx';
+import { ReturningQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
-import { ResultWays, type ResultProps } from './result-ways.tsx';
+import { ResultWays, type ResultProps } from './result-actions.tsx';
 
 interface Round {
   readonly number: number;

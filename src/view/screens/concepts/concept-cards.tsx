@@ -1,12 +1,12 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { CardLine } from '#view/features/cards/card-line.tsx';
-import { statusCounts, statusWords } from './card-status.ts';
+import { statusCounts, statusWords } from './concept-card-status.ts';
 import type { ConceptModel } from './concept-model.ts';
-import { KeepConcept } from './keep-concept.tsx';
-import { YourMemory } from './your-memory.tsx';
+import { KeepConcept } from './concept-review-toggle.tsx';
+import { YourMemory } from './concept-memory.tsx';
 
 /** The learner's memory of a concept, and its flashcards with their status. Shows nothing until the log has been read. */
 export function ConceptCards({ concept, model }: { readonly concept: Concept; readonly model: ConceptModel }) {

@@ -3,7 +3,7 @@ import type { Concept } from '#content/reference/concept.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import type { Params } from '#view/features/page/screen.ts';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
 
 export interface ConceptData {
   readonly concept: Concept;

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/counted.ts';
-import { strengthWords } from '#view/features/memory/memory-words.ts';
+import { counted } from '#base/plural.ts';
+import { strengthWords } from '#view/features/memory/memory-labels.ts';
 import {
   type ConceptLevel,
   type LevelRequirement,

@@ -1,7 +1,7 @@
 import type { ConceptPages, ModuleSummary } from '#content/compiled.ts';
 import { QuestionsTable } from '#view/features/questions/questions-table.tsx';
-import styles from '#view/features/reading/key-card.module.css';
-import { KeyCard } from '#view/features/reading/key-card.tsx';
+import styles from '#view/features/reading/key-concept-card.module.css';
+import { KeyCard } from '#view/features/reading/key-concept-card.tsx';
 
 export interface ConceptsData extends Pick<ConceptPages, 'concepts' | 'questions'> {
   readonly modules: readonly ModuleSummary[];

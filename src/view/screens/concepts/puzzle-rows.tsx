@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { PuzzleSummary } from '#content/compiled.ts';
 import { listCorePuzzles, listExtraPuzzles } from '#study/progress/course/core-puzzles.ts';
 import { puzzleProgress, type PuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
@@ -8,7 +8,7 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { FoldRow } from '#view/features/page/fold-row.tsx';
+import { FoldRow } from '#view/features/page/collapsible-row.tsx';
 import type { ConceptData } from './concept-data.ts';
 
 type PlayedPuzzle = Pick<PuzzleSummary, 'id' | 'title' | 'isExtra'> & PuzzleProgress;

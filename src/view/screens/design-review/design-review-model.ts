@@ -1,7 +1,7 @@
 import { deletionOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import { blankWriting, isPresent, type WritingRow } from '#study/progress/writing/writing.ts';
 import { designReviewQuery } from '#device/services/design-review/review-fields.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';

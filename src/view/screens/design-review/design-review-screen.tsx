@@ -5,11 +5,11 @@ import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import type { Hue } from '#view/ui/styles/hue.ts';
 import { createDesignReviewModel } from './design-review-model.ts';
-import { KeptReviews } from './kept-reviews.tsx';
+import { KeptReviews } from './saved-reviews.tsx';
 import { ReviewForm } from './review-form.tsx';
 import { WorkedExamples } from './worked-examples.tsx';
 import { useWatched } from '#view/features/page/screen-model.ts';
-import { useAddress } from '#view/features/page/use-address.ts';
+import { useAddress } from '#view/features/page/use-url-sync.ts';
 
 interface DesignReviewData {
   readonly pages: QuestionPages;

@@ -8,12 +8,12 @@ import {
   type OptionPart,
 } from '#device/services/design-review/review-options.ts';
 import type { ReviewSummary } from '#device/services/design-review/review-summary.ts';
-import { OPTIONS_NOTE, optionScope } from '#device/services/design-review/review-words.ts';
+import { OPTIONS_NOTE, optionScope } from '#device/services/design-review/review-text.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { WithCode } from '#view/ui/text/with-code.tsx';
+import { WithCode } from '#view/ui/text/text-with-code.tsx';
 import styles from './design-review-screen.module.css';
-import { FoldTitle } from './review-parts.tsx';
+import { FoldTitle } from './review-components.tsx';
 
 /** An option's gains, costs and pitfalls always open together. */
 export function ReviewOptions({ summary }: { readonly summary: ReviewSummary }): VNode | null {

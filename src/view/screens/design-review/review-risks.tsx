@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Writing } from '#view/features/writing/use-writing.ts';
 import { ACCEPTED, acceptedField } from '#device/services/design-review/review-fields.ts';
 import type { ReviewSummary, Risk } from '#device/services/design-review/review-summary.ts';
@@ -9,11 +9,11 @@ import {
   riskLabel,
   searchNotes,
   uncountedRisks,
-} from '#device/services/design-review/review-words.ts';
+} from '#device/services/design-review/review-text.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { WithCode } from '#view/ui/text/with-code.tsx';
-import { Bullets, unfold } from './review-parts.tsx';
+import { WithCode } from '#view/ui/text/text-with-code.tsx';
+import { Bullets, unfold } from './review-components.tsx';
 import styles from './review-risks.module.css';
 
 /** Lists each risk once. Caveats and the risks outside the model are never collapsed. */

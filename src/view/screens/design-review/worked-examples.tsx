@@ -7,9 +7,9 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { useAddress } from '#view/features/page/use-address.ts';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
-import { References } from '#view/features/reading/references.tsx';
+import { useAddress } from '#view/features/page/use-url-sync.ts';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { References } from '#view/features/reading/references-provider.tsx';
 import styles from './design-review-screen.module.css';
 
 /**

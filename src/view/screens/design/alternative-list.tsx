@@ -2,13 +2,13 @@
 import type { JSX } from 'preact';
 import type { Alternative } from '#simulation/design/alternatives.ts';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
-import { References } from '#view/features/reading/references.tsx';
-import styles from './alternative-fold.module.css';
-import { AlternativeFold, type ComparedProps } from './alternative-fold.tsx';
+import { References } from '#view/features/reading/references-provider.tsx';
+import styles from './alternative-disclosure.module.css';
+import { AlternativeFold, type ComparedProps } from './alternative-disclosure.tsx';
 import type { Design } from './load-design.ts';
-import { noAlternativeWords, operationsWords } from './no-alternative-words.ts';
+import { noAlternativeWords, operationsWords } from './no-alternative-text.ts';
 import { allAlternatives, alternativesUnder, isComparing, openedAlternative, type Risk } from './risk-alternatives.ts';
-import { COMPARE_ID } from './show-part.ts';
+import { COMPARE_ID } from './jump-to-section.ts';
 import { SEARCH_FAILED, type DesignReport } from './use-design-report.ts';
 
 interface ReportProps extends ComparedProps {

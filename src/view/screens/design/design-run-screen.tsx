@@ -1,19 +1,19 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { findingOfQuery, namedFinding, setUpPath } from '#simulation/design/paths.ts';
-import { setUpOfFragment } from '#simulation/design/set-up-link.ts';
+import { setUpOfFragment } from '#simulation/design/config-link.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import layout from '#view/features/page/board-page.module.css';
-import { useAddress } from '#view/features/page/use-address.ts';
+import { useAddress } from '#view/features/page/use-url-sync.ts';
 import { href, type Address } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
-import { LinkRefusal } from './link-refusal.tsx';
+import { LinkRefusal } from './invalid-link-notice.tsx';
 import { loadDesign, type Design } from './load-design.ts';
 import { SEARCH_FAILED, useDesignReport } from './use-design-report.ts';
-import { firstVisit } from './visit.ts';
-import { WatchedFinding } from './watched-finding.tsx';
+import { firstVisit } from './design-visit.ts';
+import { WatchedFinding } from './finding-run.tsx';
 
 export const designRunScreen: Screen<Design> = {
   isFocused: true,

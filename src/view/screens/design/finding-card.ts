@@ -2,9 +2,9 @@ import type { CardText } from '#content/own-cards/own-card.ts';
 import type { DesignAnswer, Finding } from '#simulation/design/answers.ts';
 import type { SetUp } from '#simulation/design/model.ts';
 import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
-import { assumptionOf, findingVerdict, ruledOutWords, settingLines } from './finding-words.ts';
+import { assumptionOf, findingVerdict, ruledOutWords, settingLines } from './finding-text.ts';
 import type { Design } from './load-design.ts';
-import { withCodeOnly } from './with-code-only.ts';
+import { withCodeOnly } from './strip-markup.ts';
 
 /** The start of an own card about a finding. It names the whole set-up, because a review shows nothing else. */
 export function cardOfFinding(

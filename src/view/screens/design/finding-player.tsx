@@ -1,18 +1,18 @@
 import type { ComponentChildren } from 'preact';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Finding } from '#simulation/design/answers.ts';
 import page from '#view/features/page/board-page.module.css';
 import { StepList } from '#view/figures/player/step-list.tsx';
 import type { RunPlayer } from '#view/figures/player/use-run-player.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import { Beads } from '#view/ui/drawing/beads.tsx';
+import { Beads } from '#view/ui/drawing/progress-dots.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
 import styles from './design-run.module.css';
 import { FindingTimeline } from './finding-timeline.tsx';
-import { faultCount } from './finding-words.ts';
-import { WithCode, withoutBackticks } from '#view/ui/text/with-code.tsx';
+import { faultCount } from './finding-text.ts';
+import { WithCode, withoutBackticks } from '#view/ui/text/text-with-code.tsx';
 
 export interface Playback {
   readonly finding: Finding;

@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Finding } from '#simulation/design/answers.ts';
-import { Present, PresentInRows } from '#view/figures/timeline/present.tsx';
+import { Present, PresentInRows } from '#view/figures/timeline/state-strip.tsx';
 import type { StripSetting } from '#view/figures/timeline/strip-lines.ts';
 import { Timeline } from '#view/figures/timeline/timeline.tsx';
-import { storyOfFinding } from './story-of-finding.ts';
+import { storyOfFinding } from './finding-story.ts';
 
 interface FindingTimelineProps {
   readonly finding: Finding;

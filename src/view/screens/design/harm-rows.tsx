@@ -7,7 +7,7 @@ import { easiestFinding, ranked } from '#simulation/design/risks.ts';
 import { unseenLossesOf, unseenQuestionOf } from '#simulation/design/unseen-losses.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { WithCode } from '#view/ui/text/with-code.tsx';
+import { WithCode } from '#view/ui/text/text-with-code.tsx';
 import {
   assumptionOf,
   causeWords,
@@ -17,15 +17,15 @@ import {
   SEARCH_SCOPE,
   sentences,
   sufficientFaults,
-} from './finding-words.ts';
+} from './finding-text.ts';
 import type { Design } from './load-design.ts';
 import { wasComparedWithServers } from './model-notes.tsx';
-import { isReassuring, outsideRiskOf } from './outside-counts.ts';
+import { isReassuring, outsideRiskOf } from './assumptions.ts';
 import { easiestFindingId } from './risk-alternatives.ts';
-import { rowId } from './show-part.ts';
-import { takesAtMostOneFault, UNSEEN } from './verdict-words.ts';
-import styles from './verdict.module.css';
-import { withCodeOnly } from './with-code-only.ts';
+import { rowId } from './jump-to-section.ts';
+import { takesAtMostOneFault, UNSEEN } from './verdict-text.ts';
+import styles from './design-verdict.module.css';
+import { withCodeOnly } from './strip-markup.ts';
 
 export interface AnswersProps {
   readonly design: Design;

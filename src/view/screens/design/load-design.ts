@@ -2,7 +2,7 @@ import type { DesignPage, DesignPages } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
 import { designModels } from '#simulation/design/catalog.ts';
 import type { DesignModel } from '#simulation/design/model.ts';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 
 /** A model with its prose. */

@@ -4,7 +4,7 @@ import type { DesignModel, SetUp } from '#simulation/design/model.ts';
 import { findingPath, namedFinding, type FindingName } from '#simulation/design/paths.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import styles from './design-run.module.css';
-import { faultList } from './finding-words.ts';
+import { faultList } from './finding-text.ts';
 
 interface NamedRun {
   readonly name: FindingName;

@@ -2,12 +2,12 @@ import type { JSX } from 'preact';
 import { ranked } from '#simulation/design/risks.ts';
 import { unseenLossesOf, unseenQuestionOf } from '#simulation/design/unseen-losses.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { WithCode } from '#view/ui/text/with-code.tsx';
-import { assumptionOf } from './finding-words.ts';
+import { WithCode } from '#view/ui/text/text-with-code.tsx';
+import { assumptionOf } from './finding-text.ts';
 import type { AnswersProps } from './harm-rows.tsx';
-import { isReassuring, outsideRiskOf } from './outside-counts.ts';
-import { OUTSIDE_RISKS_ID } from './show-part.ts';
-import styles from './verdict.module.css';
+import { isReassuring, outsideRiskOf } from './assumptions.ts';
+import { OUTSIDE_RISKS_ID } from './jump-to-section.ts';
+import styles from './design-verdict.module.css';
 
 /** The caveats that no row states, grouped by harm. They never collapse. */
 export function OutsideRisks({

@@ -1,7 +1,7 @@
 import type { DesignPage } from '#content/compiled.ts';
 import type { Finding, FindingId } from '#simulation/design/answers.ts';
 import type { SetUp } from '#simulation/design/model.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
 import { seenOn } from '#view/figures/transcript/seen-on.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import type { Design } from './load-design.ts';

@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
-import { groupedBy } from '#base/grouped-by.ts';
+import { groupedBy } from '#base/group-by.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { canvas } from '#view/ui/drawing/canvas.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { Node, Note } from '#view/ui/drawing/parts.tsx';
+import { Node, Note } from '#view/ui/drawing/shapes.tsx';
 import styles from './design-screen.module.css';
 import type { Design } from './load-design.ts';
 

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Alternative } from '#simulation/design/alternatives.ts';
 import type { DesignAnswers } from '#simulation/design/answers.ts';
-import type { ChangeRule } from '#simulation/design/changes.ts';
+import type { ChangeRule } from '#simulation/design/change-rules.ts';
 import type { Combinations } from '#simulation/design/combinations.ts';
 import type { SetUp } from '#simulation/design/model.ts';
 import type { DesignReply } from '#simulation/design/replies.ts';

@@ -1,9 +1,9 @@
 import type { JSX, Ref } from 'preact';
-import { WithCode } from '#view/ui/text/with-code.tsx';
-import { isReassuring } from './outside-counts.ts';
-import { OUTSIDE_RISKS_ID, rowId, showPart } from './show-part.ts';
-import { verdictSummary, type VerdictWords } from './verdict-words.ts';
-import styles from './verdict.module.css';
+import { WithCode } from '#view/ui/text/text-with-code.tsx';
+import { isReassuring } from './assumptions.ts';
+import { OUTSIDE_RISKS_ID, rowId, showPart } from './jump-to-section.ts';
+import { verdictSummary, type VerdictWords } from './verdict-text.ts';
+import styles from './design-verdict.module.css';
 
 export interface VerdictPanelProps {
   /** `null` until the search has answered. */

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import { assessmentOf, optionsOf, refusalOf, sizeOf } from '#simulation/lab/assessment.ts';
-import type { LabSettings } from '#simulation/lab/settings.ts';
-import { timeLabel } from '#simulation/lab/words.ts';
+import type { LabSettings } from '#simulation/lab/lab-settings.ts';
+import { timeLabel } from '#simulation/lab/lab-text.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import type { LabModel } from './lab-model.ts';
-import { LabNumber } from './lab-number.tsx';
+import { LabNumber } from './lab-number-field.tsx';
 import form from './lab-fields.module.css';
 import styles from './lab-screen.module.css';
 import { LabSelect } from './lab-select.tsx';

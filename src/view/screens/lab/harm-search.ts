@@ -1,7 +1,7 @@
 import { batch, signal } from '@preact/signals';
-import type { LabSetUp } from '#simulation/lab/lab-set-up.ts';
-import { healthyNetwork, type LabSettings } from '#simulation/lab/settings.ts';
-import { harmfulRun } from '#simulation/lab/unlucky-run.ts';
+import type { LabSetUp } from '#simulation/lab/lab-config.ts';
+import { healthyNetwork, type LabSettings } from '#simulation/lab/lab-settings.ts';
+import { harmfulRun } from '#simulation/lab/fuzz-run.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { LabState } from './lab-state.ts';

@@ -2,13 +2,13 @@
 import { batch } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { ActiveFault } from '#simulation/lab/active-faults.ts';
-import { lasting } from '#simulation/lab/comparison/changes.ts';
+import { lasting } from '#simulation/lab/comparison/lab-changes.ts';
 import type { Comparison } from '#simulation/lab/comparison/compare.ts';
 import { comparisonSettings } from '#simulation/lab/comparison/comparison-link.ts';
-import type { Side } from '#simulation/lab/comparison/parting.ts';
+import type { Side } from '#simulation/lab/comparison/divergence.ts';
 import type { Mark } from '#simulation/lab/comparison/timeline.ts';
 import { createLabRun, nothingYet } from '#simulation/lab/lab-run.ts';
-import { defaultSettings, firstSettings, type LabSettings, type Past } from '#simulation/lab/settings.ts';
+import { defaultSettings, firstSettings, type LabSettings, type Past } from '#simulation/lab/lab-settings.ts';
 import { placeOf, takeTo } from '#simulation/lab/start-run.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { createHarmSearch } from './harm-search.ts';

@@ -6,7 +6,7 @@ import { batch, signal } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { Comparison } from '#simulation/lab/comparison/compare.ts';
 import { startCompared } from '#simulation/lab/comparison/comparison-link.ts';
-import type { LabSettings } from '#simulation/lab/settings.ts';
+import type { LabSettings } from '#simulation/lab/lab-settings.ts';
 import { momentOf, type Moment } from '#simulation/lab/moment.ts';
 import type { StartedRun } from '#simulation/lab/start-run.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';

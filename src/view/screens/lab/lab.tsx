@@ -1,16 +1,16 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { WhatIf } from '#content/simulations/what-if.ts';
-import { useAddress } from '#view/features/page/use-address.ts';
+import { useAddress } from '#view/features/page/use-url-sync.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import { useServices } from '#device/services/services.ts';
-import { useMedia } from '#view/ui/layout/use-media.ts';
+import { useMedia } from '#view/ui/layout/use-media-query.ts';
 import { Workspace } from './workspace.tsx';
-import { settingsOnArrival, useKeptRun } from './kept-run.ts';
+import { settingsOnArrival, useKeptRun } from './saved-run.ts';
 import { createLabModel, type LabModel } from './lab-model.ts';
 import { ProtocolDialog } from './protocol-dialog.tsx';
 import { settingsIn } from './settings-link.ts';
 import { guideOf } from '#simulation/lab/guides/guides.ts';
-import { linkText } from '#simulation/lab/settings-text.ts';
+import { linkText } from '#simulation/lab/settings-params.ts';
 
 interface LabProps {
   /** Tells the page which protocol is on the board, by its name. */

@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals';
 import type { Moment } from '#simulation/lab/moment.ts';
-import { paceAt, readingMs } from '#simulation/lab/play-frame.ts';
+import { paceAt, readingMs } from '#simulation/lab/playback-rate.ts';
 import type { LabState } from './lab-state.ts';
 
 /** What stands still is drawn this often while the run plays, and at every event. */

@@ -1,5 +1,5 @@
-import type { LabSettings } from '#simulation/lab/settings.ts';
-import { settingsOf } from '#simulation/lab/settings-text.ts';
+import type { LabSettings } from '#simulation/lab/lab-settings.ts';
+import { settingsOf } from '#simulation/lab/settings-params.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 
 export const labHref = (text: string): string => href(`/lab/#${text}`);

@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { TrackFront, TrackIndex } from '#content/compiled.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';
-import { FoldRow, Rows } from '#view/features/page/fold-row.tsx';
+import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
 import styles from './learn-screen.module.css';
 
 interface PartProps {

@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
-import { dayOf } from '#study/planner/day.ts';
+import { dayOf } from '#study/planner/day-overview.ts';
 import { moduleState, type ModuleState } from '#study/progress/course/module-state.ts';
 import type { Services } from '#device/services/services.ts';
-import { loadExtraOffers, type ExtraOffers } from '#view/features/modules/extra-offers.ts';
-import { sectionMarks, type SectionMarks } from '#view/features/modules/section-marks.ts';
+import { loadExtraOffers, type ExtraOffers } from '#view/features/modules/extra-step-offers.ts';
+import { sectionMarks, type SectionMarks } from '#view/features/modules/section-status.ts';
 import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
 import { readStudyRows } from '#device/services/study/read-collection.ts';
 

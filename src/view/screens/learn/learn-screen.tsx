@@ -1,7 +1,7 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Drawings, TrackFront, TrackIndex } from '#content/compiled.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { Ring } from '#view/ui/drawing/ring.tsx';
+import { Ring } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { ModuleCover } from '#view/features/modules/module-cover.tsx';

@@ -7,7 +7,7 @@ import { useNotes } from '#view/features/notes/use-notes.ts';
 import { textsOfBlock } from '#view/features/reading/load-paragraph.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import { useHeldPlace } from '#view/ui/layout/use-held-place.ts';
+import { useHeldPlace } from '#view/ui/layout/use-scroll-anchor.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import type { Place } from './lesson-state.ts';
 import styles from './lesson-screen.module.css';

@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { PracticeLink } from '#content/compiled.ts';
 import { isArticle } from '#content/lessons/lesson.ts';
 import { plainText } from '#content/text/markup.ts';
-import { useAddress } from '#view/features/page/use-address.ts';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { useAddress } from '#view/features/page/use-url-sync.ts';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
 import { referenceRow, useReferencePagesOf } from '#view/features/reading/reference-links.tsx';
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';
-import { References } from '#view/features/reading/references.tsx';
+import { References } from '#view/features/reading/references-provider.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
@@ -15,15 +15,15 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { WORD_GAP } from '#view/ui/text/word-separator.ts';
 import { TextBlock } from './text-block.tsx';
 import styles from './lesson-end.module.css';
 import type { LessonModel } from './lesson-model.ts';
-import { missedSteps, stepsToRepeat } from './lesson-moves.ts';
-import { ASK_ID, conceptsEnding, ONE_PAGE_ID, pathOf, unplayedSteps, type LessonData } from './lesson-places.ts';
+import { missedSteps, stepsToRepeat } from './lesson-navigation.ts';
+import { ASK_ID, conceptsEnding, ONE_PAGE_ID, pathOf, unplayedSteps, type LessonData } from './lesson-positions.ts';
 import { buildPuzzlePath, findOfferedPuzzle, isSolvedPuzzle, type LoadedDay } from './puzzle-offer.tsx';
 
-const loadYourAnswer = async () => (await import('./your-answer.tsx')).YourAnswer;
+const loadYourAnswer = async () => (await import('./your-answer-field.tsx')).YourAnswer;
 
 export interface EndProps extends LessonData {
   readonly model: LessonModel;

@@ -3,10 +3,10 @@ import type { OwnWords } from '#content/lessons/own-words.ts';
 import { majorOf } from '#content/revision.ts';
 import { isArticle, type Lesson } from '#content/lessons/lesson.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { storedName } from '#content/lessons/stored-name.ts';
+import { storedName } from '#content/lessons/section-log-key.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
-import { moveTo, passStep, savePlace, stepsToRepeat } from './lesson-moves.ts';
+import { moveTo, passStep, savePlace, stepsToRepeat } from './lesson-navigation.ts';
 import {
   recordOf,
   SHOWN,
@@ -16,7 +16,7 @@ import {
   type LessonState,
   type StepAnswer,
 } from './lesson-state.ts';
-import type { ReadContent } from './lesson-places.ts';
+import type { ReadContent } from './lesson-positions.ts';
 
 /** The prefix keeps a step's answer apart from that of a released figure with the same id, which had other options. */
 export const promptOfStep = (section: Lesson, { id }: Pick<Step, 'id'>): string =>

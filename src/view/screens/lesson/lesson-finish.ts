@@ -2,7 +2,7 @@
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { moveTo, placeAfterCards } from './lesson-moves.ts';
+import { moveTo, placeAfterCards } from './lesson-navigation.ts';
 import { idsOf, without, type LessonChange, type LessonState } from './lesson-state.ts';
 
 /** Grades one of the section's `prompts` recall prompts. Usually this is the first grade of its card. */

@@ -11,8 +11,8 @@ import type { Grade } from '#study/scheduling/memory.ts';
 import { visitRecord } from '#device/services/device/visits.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import type { Services } from '#device/services/services.ts';
-import { gradesUndone } from '#view/features/cards/grades-undone.ts';
-import { firstHalvesEnded } from '#view/features/modules/first-halves.ts';
+import { gradesUndone } from '#view/features/cards/grade-undo-events.ts';
+import { firstHalvesEnded } from '#view/features/modules/split-section-events.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { stateOf } from '#view/features/page/screen-model.ts';
 import { studyDayOf, type StudyDay } from '#study/scheduling/study-day.ts';
@@ -26,9 +26,18 @@ import {
   undoRecall,
   withoutOldAnswer,
 } from './lesson-finish.ts';
-import { goBack, goOn, goToCards, jumpToEnd, moveTo, readPart, scrollToPart, unfoldAtWork } from './lesson-moves.ts';
+import {
+  goBack,
+  goOn,
+  goToCards,
+  jumpToEnd,
+  moveTo,
+  readPart,
+  scrollToPart,
+  unfoldAtWork,
+} from './lesson-navigation.ts';
 import { openSection, showBlock, withLog, withWorkElsewhere, type LessonRows } from './lesson-opening.ts';
-import { firstUnplayed, halfToGoOnIn, pathOf, withMovedPlace, type ReadContent } from './lesson-places.ts';
+import { firstUnplayed, halfToGoOnIn, pathOf, withMovedPlace, type ReadContent } from './lesson-positions.ts';
 import {
   hasEnded,
   isInArticle,

@@ -1,15 +1,15 @@
 /** The transitions that open a section and follow a link within it. Arriving somewhere never saves the place. */
 import { blocksOfLesson, isArticle, stepWithBlock, type Lesson } from '#content/lessons/lesson.ts';
-import { predictionOf } from '#content/lessons/minutes.ts';
+import { predictionOf } from '#content/lessons/blocks.ts';
 import { isJudged } from '#content/lessons/step-answers.ts';
-import { storedName } from '#content/lessons/stored-name.ts';
+import { storedName } from '#content/lessons/section-log-key.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import { playedSteps } from '#study/progress/course/played-steps.ts';
 import type { PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { sourceAnchor } from '#view/ui/text/source-anchor.ts';
 import { firstTryLogged, promptOfStep } from './lesson-answers.ts';
-import { moveTo, savePlace, unfoldAtWork } from './lesson-moves.ts';
-import { isOnOnePage, placeNamed, savedPlace } from './lesson-places.ts';
+import { moveTo, savePlace, unfoldAtWork } from './lesson-navigation.ts';
+import { isOnOnePage, placeNamed, savedPlace } from './lesson-positions.ts';
 import {
   recordOf,
   SHOWN,

@@ -2,7 +2,7 @@
 import { isArticle, stepWithBlock } from '#content/lessons/lesson.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import { EXTRA_ID } from '#study/progress/course/played-steps.ts';
-import { ONE_PAGE_ID, placeNamed } from './lesson-places.ts';
+import { ONE_PAGE_ID, placeNamed } from './lesson-positions.ts';
 import { isExtra, recordOf, type LessonState, type StepRecord, type StepRecords } from './lesson-state.ts';
 
 type Whereabouts = 'at' | 'savedAt' | 'repeated' | 'onePageAt';

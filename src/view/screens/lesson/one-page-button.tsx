@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useServices } from '#device/services/services.ts';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import type { LessonModel } from './lesson-model.ts';
-import { ONE_PAGE_ID } from './lesson-places.ts';
+import { ONE_PAGE_ID } from './lesson-positions.ts';
 import styles from './lesson-screen.module.css';
 
 /** Switches from a step to the whole section as text. */

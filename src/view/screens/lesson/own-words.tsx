@@ -1,10 +1,10 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { OwnWords } from '#content/lessons/own-words.ts';
-import { storedName } from '#content/lessons/stored-name.ts';
+import { storedName } from '#content/lessons/section-log-key.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
-import { TextChoice } from '#view/features/writing/text-choice.tsx';
+import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
 import { useWriting } from '#view/features/writing/use-writing.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';

@@ -1,14 +1,14 @@
 /** The core puzzle that a section's ending offers by name and goal, until it's solved. */
 import type { VNode } from 'preact';
 import type { PracticeLink } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import { findOpenGoal, puzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import styles from './lesson-end.module.css';
 import type { LessonModel } from './lesson-model.ts';
-import type { LessonData } from './lesson-places.ts';
+import type { LessonData } from './lesson-positions.ts';
 
 /** `undefined` while the log loads, and `null` if it can't be read. */
 export type LoadedDay = Day | null | undefined;

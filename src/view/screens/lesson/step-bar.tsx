@@ -1,7 +1,7 @@
 import { useId } from 'preact/hooks';
-import { Beads, type Bead } from '#view/ui/drawing/beads.tsx';
+import { Beads, type Bead } from '#view/ui/drawing/progress-dots.tsx';
 import type { LessonModel } from './lesson-model.ts';
-import { missedSteps } from './lesson-moves.ts';
+import { missedSteps } from './lesson-navigation.ts';
 import styles from './lesson-screen.module.css';
 import { hasEnded, isExtra } from './lesson-state.ts';
 

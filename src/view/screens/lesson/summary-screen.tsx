@@ -7,18 +7,18 @@ import { pointsBesideCard, textsOfSummary } from '#content/lessons/summary.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { ShareDialog } from '#view/features/page/share-dialog.tsx';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
-import { References } from '#view/features/reading/references.tsx';
-import { WholeIdea } from '#view/features/reading/whole-idea.tsx';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { References } from '#view/features/reading/references-provider.tsx';
+import { WholeIdea } from '#view/features/reading/section-recap.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import css from './lesson-end.module.css';
-import { conceptsEnding, loadLesson, ONE_PAGE_ID, pathOf, summaryPathOf, type LessonData } from './lesson-places.ts';
+import { conceptsEnding, loadLesson, ONE_PAGE_ID, pathOf, summaryPathOf, type LessonData } from './lesson-positions.ts';
 import styles from './lesson-screen.module.css';
 
 export const summaryScreen: Screen<LessonData> = {

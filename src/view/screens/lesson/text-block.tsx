@@ -1,15 +1,15 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { leftOut } from '#base/left-out.ts';
+import { leftOut } from '#base/excluded-import.ts';
 import type { SectionScreen } from '#content/lessons/section.ts';
-import { MissingPart } from '#view/features/page/missing-part.tsx';
+import { MissingPart } from '#view/features/page/download-failure.tsx';
 import { ProseBlock } from '#view/features/reading/prose-block.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import type { ReadContent } from './lesson-places.ts';
+import type { ReadContent } from './lesson-positions.ts';
 import styles from './lesson-screen.module.css';
 
 export const loadRecord = import.meta.env.WITHOUT_LAB
   ? leftOut
-  : async () => (await import('#view/figures/transcript/record-in-text.tsx')).RecordInText;
+  : async () => (await import('#view/figures/transcript/inline-record.tsx')).RecordInText;
 
 /** Stands in for a figure that is downloaded after the core course. */
 export const missingFigure = (figure: string): VNode => (

@@ -4,9 +4,9 @@ import type { Module } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { FoldRow, Rows } from '#view/features/page/fold-row.tsx';
+import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';
-import { CaseText } from '#view/features/reading/case-text.tsx';
+import { CaseText } from '#view/features/reading/case-study-text.tsx';
 import styles from './module-screen.module.css';
 
 interface AboutModuleProps {

@@ -1,8 +1,8 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { moduleState, type ModuleState } from '#study/progress/course/module-state.ts';
 import type { Services } from '#device/services/services.ts';
-import { loadExtraOffers, type ExtraOffers } from '#view/features/modules/extra-offers.ts';
-import { sectionMarks, type SectionMarks } from '#view/features/modules/section-marks.ts';
+import { loadExtraOffers, type ExtraOffers } from '#view/features/modules/extra-step-offers.ts';
+import { sectionMarks, type SectionMarks } from '#view/features/modules/section-status.ts';
 import { keepLoading, latestLoad, stateOf } from '#view/features/page/screen-model.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 

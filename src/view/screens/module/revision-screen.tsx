@@ -5,14 +5,14 @@ import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
-import { References } from '#view/features/reading/references.tsx';
-import { WholeIdea } from '#view/features/reading/whole-idea.tsx';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { References } from '#view/features/reading/references-provider.tsx';
+import { WholeIdea } from '#view/features/reading/section-recap.tsx';
 import styles from './revision-screen.module.css';
 
 interface RevisionData {

@@ -3,7 +3,7 @@ import { DIAGRAM_SIZE, wireName } from '#content/outages/outage-diagram.ts';
 import type { DiagramLook, OutageDiagram } from '#content/outages/outage.ts';
 import { canvas } from '#view/ui/drawing/canvas.ts';
 import { nodeBox } from '#view/ui/drawing/geometry.ts';
-import { Note } from '#view/ui/drawing/parts.tsx';
+import { Note } from '#view/ui/drawing/shapes.tsx';
 import { DrawingParts } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './diagram.module.css';
 

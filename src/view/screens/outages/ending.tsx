@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { nounFor } from '#base/counted.ts';
+import { nounFor } from '#base/plural.ts';
 import type { Source } from '#content/reference/source.ts';
 import { outagePath } from '#study/progress/course/outages.ts';
 import { Prose } from '#view/figures/prose.tsx';
@@ -8,11 +8,11 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { ShareDialog } from '#view/features/page/share-dialog.tsx';
 import { useDay } from '#view/features/day/use-day.ts';
-import { WayOnButton, wayThroughDay } from '#view/features/day/way-on.tsx';
+import { WayOnButton, wayThroughDay } from '#view/features/day/next-action.tsx';
 import styles from './outage-screen.module.css';
 import type { OutageModel } from './use-outage.ts';
 

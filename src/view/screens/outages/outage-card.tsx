@@ -3,7 +3,7 @@ import type { CompiledCard } from '#content/compiled.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import { useServices } from '#device/services/services.ts';
 import { useFocus } from '#view/ui/layout/focus.ts';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { CardSurface } from '#view/features/cards/card-surface.tsx';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';

@@ -1,24 +1,24 @@
 import type { OutagePage, OutagePages } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
-import { StudyFoot } from '#view/ui/layout/study-foot.tsx';
-import { Beads } from '#view/ui/drawing/beads.tsx';
+import { StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { Beads } from '#view/ui/drawing/progress-dots.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { OnPaper } from '#view/features/print/on-paper.tsx';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
-import { References } from '#view/features/reading/references.tsx';
+import { OnPaper } from '#view/features/print/print-only.tsx';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { References } from '#view/features/reading/references-provider.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { Ending } from './ending.tsx';
 import { NextButton } from './next-button.tsx';
 import { OutageCard } from './outage-card.tsx';
 import { evidenceOf, stepsOf, type OutagePart } from './outage-play.ts';
 import styles from './outage-screen.module.css';
-import { Question } from './question.tsx';
+import { Question } from './outage-question.tsx';
 import { Dashboard } from './dashboard.tsx';
 import { useOutage, type OutageModel } from './use-outage.ts';
-import { LESSON } from './use-play.ts';
+import { LESSON } from './use-play-state.ts';
 
 interface OutageData extends Omit<OutagePages, 'outages'> {
   readonly outage: OutagePage;

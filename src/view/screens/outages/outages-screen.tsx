@@ -1,4 +1,4 @@
-import { capitalized } from '#base/capitalized.ts';
+import { capitalized } from '#base/capitalise.ts';
 import type { Drawings, OutageSummary, ModuleSummary } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
 import { outagesOf } from '#study/progress/course/outages.ts';

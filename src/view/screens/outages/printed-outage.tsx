@@ -1,10 +1,10 @@
-import { nounFor } from '#base/counted.ts';
+import { nounFor } from '#base/plural.ts';
 import type { OutagePage, OutagePages, PlayedMoment } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { References } from '#view/features/reading/references.tsx';
+import { References } from '#view/features/reading/references-provider.tsx';
 import { Diagram } from './diagram.tsx';
 import { lookOf, nameOfPart, notBegun } from './outage-play.ts';
 import styles from './printed-outage.module.css';

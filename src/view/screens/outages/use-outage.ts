@@ -8,7 +8,7 @@ import { useServices } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { chosen, lookedAt, type Play } from './outage-play.ts';
-import { usePlay } from './use-play.ts';
+import { usePlay } from './use-play-state.ts';
 
 export interface OutageModel {
   readonly outage: OutagePage;

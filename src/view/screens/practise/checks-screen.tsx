@@ -4,10 +4,10 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 import { href } from '#device/services/device/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { Ring } from '#view/ui/drawing/ring.tsx';
+import { Ring } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { CheckRing, checkWords } from '#view/features/modules/check-ring.tsx';
-import { FoldRow, Rows } from '#view/features/page/fold-row.tsx';
+import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { keepLoading, stateOf, useWatched } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';

@@ -1,7 +1,7 @@
 import type { CheckBank, FamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import { nextLevel, type DrillAnswer } from '#study/drills/next-level.ts';
-import { drillHead, levels, parseDrillId, type Level, type DrillOf } from '#study/assessment/drill-head.ts';
+import { drillHead, levels, parseDrillId, type Level, type DrillOf } from '#study/assessment/drill-metadata.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { digestOf, visitRecord } from '#device/services/device/visits.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';

@@ -3,7 +3,7 @@ import { drawMixed, sectionOfItem } from '#study/assessment/mixed-draw.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import { isTaught } from '#study/progress/course/played-steps.ts';
-import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from '#study/assessment/drill-head.ts';
+import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from '#study/assessment/drill-metadata.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { digestOf, visitRecord } from '#device/services/device/visits.ts';
@@ -12,7 +12,7 @@ import type { Services } from '#device/services/services.ts';
 import type { QuestionWork } from '#view/features/item/open-item.ts';
 import { stateOf } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
-import { wholeQuestion } from '#content/questions/question-words.ts';
+import { wholeQuestion } from '#content/questions/question-text.ts';
 import { withoutTwinsOf } from '#study/assessment/twins.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 

@@ -1,7 +1,7 @@
 import type { ProvenRound } from '#content/compiled.ts';
 import type { FinalBoard } from '#view/figures/play/final-board.ts';
 import type { BoardMarking } from '#view/figures/play/marks.ts';
-import { tagsOf, tagWords } from '#view/figures/board/tags.ts';
+import { tagsOf, tagWords } from '#view/figures/board/node-tags.ts';
 import { isClaimRight, reasonFor } from '#simulation/puzzles/judge.ts';
 
 /**

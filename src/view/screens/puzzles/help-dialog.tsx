@@ -5,10 +5,10 @@ import type { MovePath } from '#simulation/puzzles/play.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { outlookWords, WayBack, type OutlookQuestion } from './outlook.tsx';
+import { outlookWords, WayBack, type OutlookQuestion } from './reachability.tsx';
 import type { StageProps } from './stage-props.ts';
 import styles from './puzzle-screen.module.css';
-import { StartAgain } from './start-again.tsx';
+import { StartAgain } from './restart-round-button.tsx';
 import { usePathToGoal } from './use-path-to-goal.ts';
 
 interface HelpDialogProps extends StageProps {

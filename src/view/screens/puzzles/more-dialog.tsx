@@ -1,22 +1,22 @@
 import type { VNode } from 'preact';
-import { capitalized } from '#base/capitalized.ts';
-import { OtherPaths } from '#view/figures/play/other-paths.tsx';
+import { capitalized } from '#base/capitalise.ts';
+import { OtherPaths } from '#view/figures/play/other-attempts.tsx';
 import { budgetIn, faultsOf } from '#view/figures/timeline/budgets.ts';
 import { FAULTS } from '#view/figures/timeline/faults.ts';
-import { Present } from '#view/figures/timeline/present.tsx';
+import { Present } from '#view/figures/timeline/state-strip.tsx';
 import { hasTimeline, lanesOf } from '#view/figures/timeline/story.ts';
 import { lossIn } from '#simulation/puzzles/attempt.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
-import styles from './playing.module.css';
-import { countWords } from './round-foot.tsx';
+import styles from './play-stage.module.css';
+import { countWords } from './round-footer.tsx';
 import { RunHistory } from './run-history.tsx';
 import { ShareLink } from './share-link.tsx';
 import type { StageProps } from './stage-props.ts';
-import { StartAgain } from './start-again.tsx';
-import { roundTelling } from './telling.ts';
+import { StartAgain } from './restart-round-button.tsx';
+import { roundTelling } from './timeline-options.ts';
 
 interface MoreDialogProps extends StageProps {
   readonly allMoves: readonly BoardMove[];

@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Deck, Drawings, ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
 import { findOpenGoal, puzzleProgress, type PuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/device/navigation-service.ts';
-import { Beads } from '#view/ui/drawing/beads.tsx';
+import { Beads } from '#view/ui/drawing/progress-dots.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import grid from '#view/features/page/tile-grid.module.css';

@@ -7,7 +7,7 @@ import { PageHeader } from '#view/features/page/page-header.tsx';
 import { useWatched } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { formatPuzzleCount } from '#view/features/words/puzzle-count.ts';
+import { formatPuzzleCount } from '#view/features/formatting/puzzle-count.ts';
 import { PuzzleTiles, type TilesProps } from './puzzle-tiles.tsx';
 import { createPuzzlesModel } from './puzzles-model.ts';
 import styles from './puzzles-screen.module.css';

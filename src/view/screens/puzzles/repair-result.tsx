@@ -1,14 +1,14 @@
 import { useId } from 'preact/hooks';
 import type { Repair, RepairChoice, RepairSwitch } from '#content/puzzles/puzzle.ts';
 import { costOf, leastCost, repairedSystem, verdictOfRepair } from '#content/puzzles/repair.ts';
-import { formattedCount } from '#view/figures/proof/proof-words.ts';
+import { formattedCount } from '#view/figures/proof/proof-text.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { Fold } from './fold.tsx';
-import { Proof } from './proof.tsx';
+import { Fold } from './lazy-disclosure.tsx';
+import { Proof } from './proof-section.tsx';
 import styles from './repair.module.css';
-import { StoredRun } from './stored-run.tsx';
-import { Verdict } from './verdict.tsx';
-import type { PuzzleTelling } from './telling.ts';
+import { StoredRun } from './run-playback.tsx';
+import { Verdict } from './round-verdict.tsx';
+import type { PuzzleTelling } from './timeline-options.ts';
 
 interface RepairResultProps {
   readonly repair: Repair;

@@ -4,14 +4,14 @@ import { builtRepair, costOf, leastCost, verdictOfRepair, type RepairVerdict } f
 import { Prose } from '#view/figures/prose.tsx';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
-import { LastFoot } from './last-foot.tsx';
-import type { PuzzleWay } from './way-on.ts';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
+import { LastFoot } from './puzzle-end-footer.tsx';
+import type { PuzzleWay } from './puzzle-next-action.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
 import { RepairResult } from './repair-result.tsx';
 import { RepairSwitches } from './repair-switches.tsx';
-import { tellingOf } from './telling.ts';
+import { tellingOf } from './timeline-options.ts';
 
 interface RepairRoundProps {
   readonly model: PuzzleModel;

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { DeckCard, ModuleSummary, ProvenPuzzle } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
-import { runOfGame } from '#view/figures/play/run-of-game.ts';
-import { formattedCount } from '#view/figures/proof/proof-words.ts';
+import { runOfGame } from '#view/figures/play/game-to-run.ts';
+import { formattedCount } from '#view/figures/proof/proof-text.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { RunView } from '#view/figures/player/run-view.tsx';
 import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
@@ -18,15 +18,15 @@ import { ReferenceLinks } from '#view/features/reading/reference-links.tsx';
 import page from '#view/features/page/board-page.module.css';
 import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
-import { explainedPaths, type ExplainedStep } from './explained-paths.ts';
-import { Fold } from './fold.tsx';
-import { Proof } from './proof.tsx';
+import { explainedPaths, type ExplainedStep } from './explain-paths.ts';
+import { Fold } from './lazy-disclosure.tsx';
+import { Proof } from './proof-section.tsx';
 import details from './round-details.module.css';
 import styles from './puzzle-screen.module.css';
 import { ShareLink } from './share-link.tsx';
 import type { StageProps } from './stage-props.ts';
-import { PlayedRun } from './stored-run.tsx';
-import { roundTelling } from './telling.ts';
+import { PlayedRun } from './run-playback.tsx';
+import { roundTelling } from './timeline-options.ts';
 
 export interface RoundDetailsProps extends StageProps {
   readonly puzzle: ProvenPuzzle;

@@ -1,8 +1,8 @@
 import { useMemo } from 'preact/hooks';
 import { GrowingDiagram } from '#view/figures/play/growing-diagram.tsx';
-import { runOfGame } from '#view/figures/play/run-of-game.ts';
+import { runOfGame } from '#view/figures/play/game-to-run.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
-import { TimelineOfRun, type TimelineOfRunProps } from '#view/figures/timeline/timeline-of-run.tsx';
+import { TimelineOfRun, type TimelineOfRunProps } from '#view/figures/timeline/replay-timeline.tsx';
 import styles from './round-details.module.css';
 
 /** Everything that has happened so far, with the latest move in view. */

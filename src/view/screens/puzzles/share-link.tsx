@@ -1,4 +1,4 @@
-import { sharedText, shareRun } from '#simulation/puzzles/share-link.ts';
+import { sharedText, shareRun } from '#simulation/puzzles/shared-run.ts';
 import { fullHref } from '#device/services/device/navigation-service.ts';
 import { backTo } from '#simulation/simulator/replay.ts';
 import { CopyLink } from '#view/features/page/copy-link.tsx';

@@ -1,13 +1,13 @@
 /** Works out what a round's board offers in the player's position, and turns a tap on it into an action. */
 import { useMemo } from 'preact/hooks';
 import type { Guide } from '#content/puzzles/puzzle-guide.ts';
-import type { Offer } from '#view/figures/timeline/offer.ts';
+import type { Offer } from '#view/figures/timeline/move-offer.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
-import { testOf } from '#simulation/puzzles/condition.ts';
-import { hasButton, offerAt } from '#simulation/puzzles/guide/offer.ts';
+import { testOf } from '#simulation/puzzles/game-condition.ts';
+import { hasButton, offerAt } from '#simulation/puzzles/guide/guided-offer.ts';
 import { guideAfter, type Choice } from '#simulation/puzzles/guide/taps.ts';
-import { restOf } from '#simulation/puzzles/rest.ts';
+import { restOf } from '#simulation/puzzles/remaining-deliveries.ts';
 import type { Handle } from '#simulation/simulator/board.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import type { StageProps } from './stage-props.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { sceneryOfGame, type Scenery } from '#view/figures/stage/scenery.ts';
 import { isClaimRight } from '#simulation/puzzles/judge.ts';
-import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
 import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
 import type { StageProps } from './stage-props.ts';
 

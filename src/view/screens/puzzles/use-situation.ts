@@ -3,9 +3,9 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 import { isAtStart } from '#simulation/puzzles/attempt.ts';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
-import { useIsSplit, useMedia } from '#view/ui/layout/use-media.ts';
+import { useIsSplit, useMedia } from '#view/ui/layout/use-media-query.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
-import { focusGoal } from './goal.tsx';
+import { focusGoal } from './round-goal.tsx';
 import type { StageProps } from './stage-props.ts';
 
 /**

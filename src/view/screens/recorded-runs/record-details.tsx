@@ -1,21 +1,21 @@
 import { useMemo } from 'preact/hooks';
 import type { RecordPage, RecordPages } from '#content/compiled.ts';
-import { ChangedSince } from '#view/figures/changed-since.tsx';
+import { ChangedSince } from '#view/figures/version-changes.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { ScratchWarning } from '#view/figures/transcript/scratch-warning.tsx';
 import { seenOnAndWhen } from '#view/figures/transcript/seen-on.ts';
 import { Transcript } from '#view/figures/transcript/transcript.tsx';
 import { TryIt } from '#view/figures/transcript/try-it.tsx';
 import { RunFigure } from '#view/figures/player/run-figure.tsx';
-import { runOfRecord } from '#view/figures/transcript/run-of-record.ts';
+import { runOfRecord } from '#view/figures/transcript/record-to-run.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { References } from '#view/features/reading/references.tsx';
+import { References } from '#view/features/reading/references-provider.tsx';
 import styles from './record-details.module.css';
 
 interface RecordDetailsProps {

@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Drawings, RecordPage } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
 import { href } from '#device/services/device/navigation-service.ts';
@@ -7,7 +7,7 @@ import { hasWordBeginning, normalized, wordsIn } from '#study/text-search/find-w
 import { Button } from '#view/ui/controls/button.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { FindField } from '#view/features/page/find-field.tsx';
+import { FindField } from '#view/features/page/filter-field.tsx';
 import { useFindWords } from '#view/features/page/list-state.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { SystemRuns } from './system-runs.tsx';

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Drawings, RecordPage } from '#content/compiled.ts';
 import type { Drawing } from '#content/figures/drawing.ts';
 import { Prose } from '#view/figures/prose.tsx';

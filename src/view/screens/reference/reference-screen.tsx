@@ -8,13 +8,13 @@ import type { Hue } from '#view/ui/styles/hue.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { Rows } from '#view/features/page/fold-row.tsx';
+import { Rows } from '#view/features/page/collapsible-row.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { References } from '#view/features/reading/references.tsx';
+import { References } from '#view/features/reading/references-provider.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { Messages, Rules, State } from './reference-parts.tsx';
+import { Messages, Rules, State } from './reference-sections.tsx';
 import styles from './reference-screen.module.css';
 
 interface ReferenceData {

@@ -3,7 +3,7 @@ import { pathOfParagraph } from '#view/features/reading/paragraph-path.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
-import { whenAskedAgain } from '#study/planner/returns.ts';
+import { whenAskedAgain } from '#study/planner/return-days.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { MenuDialog } from '#view/ui/controls/menu-dialog.tsx';

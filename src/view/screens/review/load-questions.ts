@@ -1,5 +1,5 @@
 /** Finds a review's questions. Each loader also loads the view, so that a question never waits for its code. */
-import { parseDrillId } from '#study/assessment/drill-head.ts';
+import { parseDrillId } from '#study/assessment/drill-metadata.ts';
 import { sectionOfItem } from '#study/assessment/mixed-draw.ts';
 import { chooseCardDrill } from '#study/drills/card-drills.ts';
 import { isCurrent } from '#study/planner/collection.ts';

@@ -6,7 +6,7 @@ import { returnWords } from '#device/services/study/grading.ts';
 import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import type { QuestionWork } from '#view/features/item/open-item.ts';
-import { canAnswer } from './question-steps.ts';
+import { canAnswer } from './question-transitions.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 import type { ReviewState } from './review-state.ts';
 

@@ -1,5 +1,5 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Bead } from '#view/ui/drawing/beads.tsx';
+import type { Bead } from '#view/ui/drawing/progress-dots.tsx';
 
 /** One bead for each card, in the hue of its module. */
 export const reviewBeads = (

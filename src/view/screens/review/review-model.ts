@@ -9,15 +9,15 @@ import type { Grade } from '#study/scheduling/memory.ts';
 import { studyDayOf } from '#study/scheduling/study-day.ts';
 import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
 import { readOwnCards } from '#device/services/cards/read-own-cards.ts';
-import { takeCountedCollection } from '#device/services/study/counted-collection.ts';
+import { takeCountedCollection } from '#device/services/study/collection-cache.ts';
 import { previewGrades } from '#device/services/study/grading.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { readStudyRows, readCollection } from '#device/services/study/read-collection.ts';
 import type { Services } from '#device/services/services.ts';
-import { prepareCards } from '#view/features/cards/prepare-cards.ts';
+import { prepareCards } from '#view/features/cards/preload-renderers.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { stateOf } from '#view/features/page/screen-model.ts';
-import { answerQuestion, closeQuestion, findPendingQuiz, skipQuestion } from './question-steps.ts';
+import { answerQuestion, closeQuestion, findPendingQuiz, skipQuestion } from './question-transitions.ts';
 import { cardsLeftOf } from './review-size.ts';
 import {
   beginReview,
@@ -46,7 +46,7 @@ const loadQuestions = (loader: 'loadMissedQuestions' | 'loadNewQuestion', servic
 
 /** The plan is too large to load before the first card. If it can't be loaded, the review counts as unfinished. */
 const isReviewFinished = (collection: Collection): Promise<boolean> =>
-  import('#study/planner/plan.ts').then(({ openReview }) => !openReview(collection)).catch(() => false);
+  import('#study/planner/day-plan.ts').then(({ openReview }) => !openReview(collection)).catch(() => false);
 
 const readOwn = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
   readOwnCards(

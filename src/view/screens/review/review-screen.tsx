@@ -9,14 +9,14 @@ import { returnWords } from '#device/services/study/grading.ts';
 import { keepsBeingMissed } from '#device/services/cards/card-status.ts';
 import { deckOf, shownWords } from '#device/services/cards/study-card.ts';
 import type { EntryKey } from '#device/services/device/navigation-service.ts';
-import { onTimePassed } from '#device/services/device/time-passed.ts';
+import { onTimePassed } from '#device/services/device/return-or-day-change.ts';
 import { useServices } from '#device/services/services.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import { Foot } from '#view/ui/layout/foot.tsx';
-import { Grades } from '#view/ui/answers/grades.tsx';
-import { Beads } from '#view/ui/drawing/beads.tsx';
+import { Foot } from '#view/ui/layout/footer.tsx';
+import { Grades } from '#view/ui/answers/grade-buttons.tsx';
+import { Beads } from '#view/ui/drawing/progress-dots.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
@@ -25,7 +25,7 @@ import { CardSurface } from '#view/features/cards/card-surface.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { announceUndo, cardKeys } from '#view/features/cards/card-keys.ts';
+import { announceUndo, cardKeys } from '#view/features/cards/card-shortcuts.ts';
 import type { CardActionsProps } from './card-menu.tsx';
 import { reviewBeads } from './review-beads.ts';
 import { createReviewModel, type ReviewModel } from './review-model.ts';
@@ -49,8 +49,8 @@ const loadCardOrigin = async () => (await import('#view/features/cards/card-orig
 const loadCardMenu = async () => (await import('./card-menu.tsx')).CardMenu;
 const loadMissedOffer = async () => (await import('./card-menu.tsx')).MissedOffer;
 const loadQuestionView = async () => (await import('./question-view.tsx')).QuestionView;
-const loadReviewOver = async () => (await import('./review-over.tsx')).ReviewOver;
-const loadSetAsideNotice = async () => (await import('./set-aside-notice.tsx')).SetAsideNotice;
+const loadReviewOver = async () => (await import('./review-end.tsx')).ReviewOver;
+const loadSetAsideNotice = async () => (await import('./card-removed-notice.tsx')).SetAsideNotice;
 
 /** The review waits here while the learner looks something up, so that Back returns to the same card. */
 const PAUSED_REVIEW: EntryKey<ReviewModel> = { name: 'pausedReview', isInMemory: true };

@@ -19,7 +19,7 @@ import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { cardGraded, previewAt, type GradePreview } from '#device/services/study/grading.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
-import { gradesUndone } from '#view/features/cards/grades-undone.ts';
+import { gradesUndone } from '#view/features/cards/grade-undo-events.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 
 /** What the review showed before a step, and the events that take the step back. */

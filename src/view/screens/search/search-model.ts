@@ -3,7 +3,7 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 import { ContentUnavailable, type ContentService } from '#device/services/content/content-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { indexing, type CourseIndex } from '#study/text-search/course-index.ts';
-import { findablesOf } from '#study/text-search/findable.ts';
+import { findablesOf } from '#study/text-search/search-documents.ts';
 import { stateOf } from '#view/features/page/screen-model.ts';
 
 interface SearchState {

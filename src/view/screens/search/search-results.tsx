@@ -4,11 +4,11 @@ import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import { answeringPassage } from '#study/text-search/answering-sentence.ts';
-import type { Findable } from '#study/text-search/findable.ts';
+import { answeringPassage } from '#study/text-search/best-passage.ts';
+import type { Findable } from '#study/text-search/search-documents.ts';
 import { weightIn } from '#study/text-search/query-terms.ts';
 import type { SearchResults, WeighedTerm } from '#study/text-search/rank.ts';
-import { stemsOf } from '#study/text-search/words.ts';
+import { stemsOf } from '#study/text-search/tokenise.ts';
 import styles from './search-screen.module.css';
 
 const kindNames: Record<Findable['kind'], string> = {

@@ -1,7 +1,7 @@
 /** What Settings says below the deadline's fields. */
-import { counted } from '#base/counted.ts';
-import { formatCardsLeft, formatStepsLeft } from '#view/features/day/deadline-words.ts';
-import { dateWords } from '#view/features/words/date-words.ts';
+import { counted } from '#base/plural.ts';
+import { formatCardsLeft, formatStepsLeft } from '#view/features/day/deadline-text.ts';
+import { dateWords } from '#view/features/formatting/format-date.ts';
 import { getDailyShare, isChosenDay } from '#study/planner/deadline-pace.ts';
 import type { Deadline } from '#study/planner/deadline.ts';
 import type { StudyPlan } from '#study/planner/outlook.ts';

@@ -6,7 +6,7 @@ import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import type { KeepingModel } from './keeping-model.ts';
+import type { KeepingModel } from './storage-settings-model.ts';
 import styles from './settings-screen.module.css';
 
 const loadBeforeLeaving = async () => (await import('#view/features/sync/sync-entry.ts')).loadBeforeLeaving();

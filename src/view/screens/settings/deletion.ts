@@ -3,12 +3,12 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
 import { forgetInterruption } from '#device/services/backup/interruptions.ts';
 import { removeAllDrafts } from '#device/services/device/drafts.ts';
-import { keepText } from '#device/services/device/kept-text.ts';
+import { keepText } from '#device/services/device/web-storage.ts';
 import { removeAllVisits } from '#device/services/device/visits.ts';
 import type { Services } from '#device/services/services.ts';
 import { interruptibly, isInterrupted } from '#device/services/study/interruptible.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
-import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
 import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 

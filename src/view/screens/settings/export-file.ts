@@ -1,8 +1,8 @@
 /** Exports the learner's grades and design reviews to files that other programs can read. */
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import { ok, type Result } from '#base/result.ts';
 import { isPresent } from '#study/progress/writing/writing.ts';
-import { reviewLogCsv } from '#device/services/backup/exports.ts';
+import { reviewLogCsv } from '#device/services/backup/review-log-csv.ts';
 import { designReviewMarkdown } from '#device/services/design-review/design-entry.ts';
 import { fullHref } from '#device/services/device/navigation-service.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';

@@ -1,6 +1,6 @@
 import { NumberField } from '#view/ui/controls/number-field.tsx';
-import { numberTyped } from '#view/ui/controls/number-typed.ts';
-import { useDraft } from './use-draft.ts';
+import { numberTyped } from '#view/ui/controls/number-input.ts';
+import { useDraft } from './use-draft-value.ts';
 import styles from './settings-screen.module.css';
 
 interface NumberSettingProps {

@@ -6,11 +6,11 @@ import { queryOfFilter } from '#device/services/cards/card-filter.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { ChoiceField } from '#view/features/cards/choice-field.tsx';
+import { ChoiceField } from '#view/features/cards/select-field.tsx';
 import type { Deadline } from '#study/planner/deadline.ts';
 import { describeDeadline, describeNoDeadline } from './deadline-summary.ts';
 import styles from './settings-screen.module.css';
-import { useDraft } from './use-draft.ts';
+import { useDraft } from './use-draft-value.ts';
 import { WeekdaysSetting, type WeekdaysSettingProps } from './weekdays-setting.tsx';
 
 const LONGEST_PLAN_DAYS = 365;

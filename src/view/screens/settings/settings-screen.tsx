@@ -4,17 +4,17 @@ import { useServices } from '#device/services/services.ts';
 import { useWatched } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { YouPage } from '#view/features/page/you-page.tsx';
+import { YouPage } from '#view/features/page/progress-tab-page.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
-import { AboutPart } from './about-part.tsx';
-import { BackupPart } from './backup-part.tsx';
-import { createKeepingModel } from './keeping-model.ts';
-import { useMissingPictures } from './missing-pictures.tsx';
-import { OfflinePart } from './offline-part.tsx';
-import { PacePart } from './pace-part.tsx';
-import { ReadingPart } from './reading-part.tsx';
+import { AboutPart } from './about-section.tsx';
+import { BackupPart } from './backup-section.tsx';
+import { createKeepingModel } from './storage-settings-model.ts';
+import { useMissingPictures } from './missing-images.tsx';
+import { OfflinePart } from './offline-section.tsx';
+import { PacePart } from './pace-section.tsx';
+import { ReadingPart } from './display-section.tsx';
 import { createSettingsModel } from './settings-model.ts';
-import { StoragePart } from './storage-part.tsx';
+import { StoragePart } from './storage-section.tsx';
 
 export const settingsScreen: Screen<null> = {
   load: async () => null,

@@ -1,4 +1,4 @@
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { TrackFront } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
 import { href } from '#device/services/device/navigation-service.ts';
@@ -6,8 +6,8 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { SourceLine } from '#view/ui/text/source-line.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { isoDateWords } from '#view/features/words/date-words.ts';
-import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { isoDateWords } from '#view/features/formatting/format-date.ts';
+import { WORD_GAP } from '#view/ui/text/word-separator.ts';
 import styles from './sources-screen.module.css';
 
 export const sourcesScreen: Screen<TrackFront> = {

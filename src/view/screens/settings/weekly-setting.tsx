@@ -1,11 +1,11 @@
 import { useMemo } from 'preact/hooks';
-import { capitalized } from '#base/capitalized.ts';
+import { capitalized } from '#base/capitalise.ts';
 import { weekdays, type Settings } from '#study/progress/log/settings.ts';
 import type { StudyPlan } from '#study/planner/outlook.ts';
-import { upcomingReview } from '#study/planner/returns.ts';
+import { upcomingReview } from '#study/planner/return-days.ts';
 import { useCollection } from '#view/features/memory/use-collection.ts';
-import { upcomingWords } from '#view/features/day/upcoming-words.ts';
-import { ChoiceField } from '#view/features/cards/choice-field.tsx';
+import { upcomingWords } from '#view/features/day/upcoming-review-text.ts';
+import { ChoiceField } from '#view/features/cards/select-field.tsx';
 
 interface WeeklySettingProps {
   readonly plan: StudyPlan;

@@ -1,5 +1,5 @@
 import { useId, useState } from 'preact/hooks';
-import { newKey } from '#device/services/sync/pairing-code.ts';
+import { newKey } from '#device/services/sync/sync-code.ts';
 import {
   type FieldError,
   accessFieldsOf,
@@ -12,10 +12,10 @@ import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { FoldedCorsSettings, Instructions } from './instructions.tsx';
-import { codeErrorWords } from '#view/features/sync/problem-words.ts';
-import { Refusal } from './refusal.tsx';
+import { codeErrorWords } from '#view/features/sync/sync-error-messages.ts';
+import { Refusal } from './form-error-notice.tsx';
 import styles from './sync-screen.module.css';
-import { type ConnectingProps, useConnecting } from './use-connecting.ts';
+import { type ConnectingProps, useConnecting } from './use-sync-connect.ts';
 
 type Kind = RemoteAccess['kind'];
 

@@ -3,7 +3,7 @@ import { siteOrigin } from '#device/services/device/navigation-service.ts';
 import type { RemoteAccess } from '#device/services/sync/sync-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { CodeBlock } from '#view/ui/text/code-block.tsx';
-import { bucketServices } from './bucket-services.ts';
+import { bucketServices } from './s3-providers.ts';
 import { corsCommandFor, corsRuleFor, giteaCorsFor } from './cors-rule.ts';
 import styles from './sync-screen.module.css';
 

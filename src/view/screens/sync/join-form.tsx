@@ -1,7 +1,7 @@
 import { useId, useState } from 'preact/hooks';
 import type { Outcome } from '#view/features/backup/outcome-notice.tsx';
-import { MissingPart } from '#view/features/page/missing-part.tsx';
-import { readCode } from '#device/services/sync/pairing-code.ts';
+import { MissingPart } from '#view/features/page/download-failure.tsx';
+import { readCode } from '#device/services/sync/sync-code.ts';
 import { webAddressOf } from '#device/services/sync/access-fields.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
@@ -9,10 +9,10 @@ import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { FoldedCorsSettings } from './instructions.tsx';
 import { AccessForm } from './access-form.tsx';
-import { codeErrorWords } from '#view/features/sync/problem-words.ts';
-import { Refusal } from './refusal.tsx';
+import { codeErrorWords } from '#view/features/sync/sync-error-messages.ts';
+import { Refusal } from './form-error-notice.tsx';
 import styles from './sync-screen.module.css';
-import { type ConnectingProps, useConnecting } from './use-connecting.ts';
+import { type ConnectingProps, useConnecting } from './use-sync-connect.ts';
 
 const loadScanner = async () => (await import('./qr-scanner.tsx')).QrScanner;
 const missingScanner = (

@@ -1,20 +1,20 @@
 import { useState } from 'preact/hooks';
 import type { Screen } from '#view/features/page/screen.ts';
-import { Part, YouPage } from '#view/features/page/you-page.tsx';
+import { Part, YouPage } from '#view/features/page/progress-tab-page.tsx';
 import { useSync } from '#view/features/sync/use-sync.ts';
-import { OpenChoices } from '#view/features/writing/open-choices.tsx';
+import { OpenChoices } from '#view/features/writing/conflict-list.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { syncDrawing } from './sync-drawing.ts';
-import { CodePart } from './code-part.tsx';
-import { ConnectionPart } from './connection-part.tsx';
+import { CodePart } from './sync-code-section.tsx';
+import { ConnectionPart } from './connection-section.tsx';
 import { JoinForm } from './join-form.tsx';
 import { href } from '#device/services/device/navigation-service.ts';
 import { AccessForm } from './access-form.tsx';
-import { StatusPart } from './status-part.tsx';
+import { StatusPart } from './sync-status-section.tsx';
 
 export const syncScreen: Screen<null> = {
   load: async () => null,

@@ -1,4 +1,4 @@
-import type { Day } from '#study/planner/day.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { TotalsRow } from '#view/features/memory/totals-row.tsx';

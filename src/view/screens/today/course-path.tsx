@@ -1,5 +1,5 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import { moduleProgress } from '#study/progress/course/module-progress.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';

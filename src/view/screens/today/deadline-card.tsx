@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
-import { capitalized } from '#base/capitalized.ts';
-import { formatCardsLeft, formatStepsLeft } from '#view/features/day/deadline-words.ts';
-import { formatDate, weekdayName } from '#view/features/words/date-words.ts';
-import type { Day } from '#study/planner/day.ts';
+import { capitalized } from '#base/capitalise.ts';
+import { formatCardsLeft, formatStepsLeft } from '#view/features/day/deadline-text.ts';
+import { formatDate, weekdayName } from '#view/features/formatting/format-date.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import { hasWeekday, isChosenDay } from '#study/planner/deadline-pace.ts';
 import type { Deadline } from '#study/planner/deadline.ts';
 import { hasMissedChosenDays } from '#study/planner/missed-days.ts';

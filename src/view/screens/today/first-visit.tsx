@@ -3,7 +3,7 @@ import type { TrackIndex } from '#content/compiled.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { useMedia } from '#view/ui/layout/use-media.ts';
+import { useMedia } from '#view/ui/layout/use-media-query.ts';
 import { FirstQuestion } from './first-question.tsx';
 import styles from './today-screen.module.css';
 

@@ -1,11 +1,11 @@
 /** What a row of Today's list says. */
-import { counted } from '#base/counted.ts';
-import type { Day } from '#study/planner/day.ts';
+import { counted } from '#base/plural.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import type { Task } from '#study/planner/tasks.ts';
 import { stepsFinishedOn, type FinishedStep } from '#study/progress/course/finished-steps.ts';
 import { dayStartMs } from '#study/scheduling/study-day.ts';
 import { describeRetake } from '#view/features/day/retake-notice.ts';
-import { taskWords } from '#view/features/day/step-words.ts';
+import { taskWords } from '#view/features/day/task-labels.ts';
 
 interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
   /** Absent while there's nothing to open. */

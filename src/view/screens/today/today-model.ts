@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
 import type { TrackIndex } from '#content/compiled.ts';
-import type { Day } from '#study/planner/day.ts';
+import type { Day } from '#study/planner/day-overview.ts';
 import { readFirstPaint } from '#device/services/device/first-paint.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
-import { beginCounting, endCounting } from '#device/services/study/counted-collection.ts';
+import { beginCounting, endCounting } from '#device/services/study/collection-cache.ts';
 import { keepLoading, latestLoad } from '#view/features/page/screen-model.ts';
 import { loadDayContent, readToday } from '#device/services/study/read-day.ts';
 

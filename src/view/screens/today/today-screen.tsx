@@ -7,7 +7,7 @@ import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
 import { Logo } from '#view/ui/styles/logo.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { isInstallLineDue } from '#view/features/saving/install-line-due.ts';
+import { isInstallLineDue } from '#view/features/saving/install-banner-due.ts';
 import { FirstVisit } from './first-visit.tsx';
 import type { Visitor } from './returning.tsx';
 import styles from './today-screen.module.css';
@@ -23,7 +23,7 @@ export const todayScreen: Screen<TrackIndex> = {
 };
 
 const loadReturning = async () => (await import('./returning.tsx')).Returning;
-const loadInstallLine = async () => (await import('#view/features/saving/install-line.tsx')).InstallLine;
+const loadInstallLine = async () => (await import('#view/features/saving/install-banner.tsx')).InstallLine;
 const isExpectedBack = (): boolean => readFirstPaint().isReturning === true;
 
 /**

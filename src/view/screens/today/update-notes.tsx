@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { UpdateNote } from '#content/track.ts';
 import { useCollection } from '#view/features/memory/use-collection.ts';
 import { Prose } from '#view/figures/prose.tsx';

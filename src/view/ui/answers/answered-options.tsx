@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { WORD_GAP } from '#view/ui/text/word-separator.ts';
 import styles from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 

@@ -2,7 +2,7 @@ import { classNames } from '#view/ui/styles/class-names.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import blank from './choice-blank.module.css';
 import styles from '#view/ui/controls/select.module.css';
-import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { WORD_GAP } from '#view/ui/text/word-separator.ts';
 
 interface BlankProps {
   /** The number of the gap, if the sentence has several. */

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { WORD_GAP } from '#view/ui/text/word-separator.ts';
 import styles from './link-row.module.css';
 
 interface LinkRowProps {

@@ -4,9 +4,9 @@ import { useShortcuts } from './shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import field from './number-field.module.css';
 import styles from '#view/ui/answers/option.module.css';
-import { ambiguityWords } from './number-typed.ts';
-import { onEnter } from './on-enter.ts';
-import { showWholeField } from './show-whole-field.ts';
+import { ambiguityWords } from './number-input.ts';
+import { onEnter } from './enter-key.ts';
+import { showWholeField } from './scroll-field-into-view.ts';
 
 interface NumberFieldProps {
   /** Whether typing a digit anywhere on the page goes into this field. */

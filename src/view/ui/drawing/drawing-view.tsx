@@ -1,7 +1,7 @@
 import type { Drawing, DrawnNode, DrawnWire, Point } from '#content/figures/drawing.ts';
 import styles from './drawing.module.css';
 import { edgeOf, nodeBox, pointAlong } from './geometry.ts';
-import { Cross, Message, Node, Note } from './parts.tsx';
+import { Cross, Message, Node, Note } from './shapes.tsx';
 import { Wire } from './wire.tsx';
 
 interface DrawingViewProps {

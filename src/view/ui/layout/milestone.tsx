@@ -1,6 +1,6 @@
 import type { ComponentChildren, Ref } from 'preact';
 import { useId } from 'preact/hooks';
-import { Ring, type RingProps } from '#view/ui/drawing/ring.tsx';
+import { Ring, type RingProps } from '#view/ui/drawing/progress-ring.tsx';
 import styles from './milestone.module.css';
 
 interface MilestoneProps {

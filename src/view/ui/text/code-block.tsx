@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import type { Code } from '#content/lessons/section.ts';
 import styles from './code-block.module.css';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
-import { WORD_GAP } from '#view/ui/text/word-gap.ts';
+import { WORD_GAP } from './word-separator.ts';
 
 /** A `command` may be for a shell, for SQL or for a file of settings. */
 type Language = Code['language'] | 'command';

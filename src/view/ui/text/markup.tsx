@@ -5,7 +5,7 @@ import type { MarkupNode } from '#content/text/markup.ts';
 import { MarkupContext, type MarkupReferences } from './markup-context.ts';
 import styles from './markup.module.css';
 import { sourceAnchor } from './source-anchor.ts';
-import { withUnits } from './with-units.tsx';
+import { withUnits } from './unit-breaks.tsx';
 
 interface MarkupProps {
   readonly nodes: readonly MarkupNode[];

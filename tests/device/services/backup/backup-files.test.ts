@@ -1,6 +1,6 @@
 /** Files as people and their tools really save them, and files that were chosen by mistake. */
 import { describe, expect, test } from 'vitest';
-import { backupErrorWords } from '#view/features/backup/backup-words.ts';
+import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { writeBackup } from '#device/storage/backup-text.ts';

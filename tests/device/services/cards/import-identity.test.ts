@@ -12,7 +12,7 @@ import { applyImport, undoImport } from '#device/services/cards/card-import.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
 import { countCards, partedOf, rewordedOf, withPairsParted } from '#device/services/cards/import-plan.ts';
 import { cardGraded, previewGrades } from '#device/services/study/grading.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import { ankiPackage, reversed, type TestNote } from '#tests/support/anki-packages.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

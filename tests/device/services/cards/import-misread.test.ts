@@ -4,7 +4,7 @@ import type { IncomingCard } from '#study/card-files/file-card.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
 import { applyImport } from '#device/services/cards/card-import.ts';
 import { countCards, partedOf, withPairsParted } from '#device/services/cards/import-plan.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import { cardsIn, markdownIn } from '#tests/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { cardLines, incoming } from '#tests/support/own-cards.ts';

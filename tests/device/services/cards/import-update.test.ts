@@ -4,7 +4,7 @@ import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { importsOf, noImports } from '#study/progress/decks/imports.ts';
 import { applyImport, undoImport } from '#device/services/cards/card-import.ts';
 import { countCards, rewordedOf, withPairsParted, withUnmatchedAway } from '#device/services/cards/import-plan.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { cardLines, deleteCard, editCard, incoming } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';

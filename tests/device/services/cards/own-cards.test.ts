@@ -11,7 +11,7 @@ import { exportCards } from '#device/services/cards/card-export.ts';
 import { filterCards, noFilter } from '#device/services/cards/card-filter.ts';
 import { undoImport } from '#device/services/cards/card-import.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
-import { newVersion } from '#device/services/study/new-version.ts';
+import { newVersion } from '#device/services/study/version-id.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { unseenLossesOf } from '#simulation/design/unseen-losses.ts';
 import { applyEdit } from '#study/progress/writing/writing-edits.ts';
 import { blankWriting, type Texts, type WritingRow } from '#study/progress/writing/writing.ts';
-import { reopenedCount, textsForAdding, type FiledSetUp } from '#device/services/design-review/filed-set-up.ts';
+import { reopenedCount, textsForAdding, type FiledSetUp } from '#device/services/design-review/saved-config.ts';
 import {
   ACCEPTED,
   acceptedField,
@@ -14,7 +14,7 @@ import {
 } from '#device/services/design-review/review-fields.ts';
 import { designReviewMarkdown } from '#device/services/design-review/review-markdown.ts';
 import { summaryOfReview, type AskedQuestion } from '#device/services/design-review/review-summary.ts';
-import { WITHDRAWN_ADVICE } from '#device/services/design-review/withdrawn-words.ts';
+import { WITHDRAWN_ADVICE } from '#device/services/design-review/withdrawn-advice.ts';
 
 const at = Date.UTC(2026, 2, 1, 12);
 const markdown = (row: WritingRow, asked: readonly AskedQuestion[]) =>

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
 import { ContentUnavailable, type ContentService } from '#device/services/content/content-service.ts';
-import { keepText } from '#device/services/device/kept-text.ts';
+import { keepText } from '#device/services/device/web-storage.ts';
 import { skipUpdateNotes } from '#device/services/device/skip-update-notes.ts';
 import { unseenUpdateNotes } from '#device/services/updates/unseen-update-notes.ts';
 import { dismissUpdateNotes, loadUpdateNotes } from '#device/services/updates/update-notes.ts';

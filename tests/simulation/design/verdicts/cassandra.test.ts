@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { cassandraModel } from '#simulation/design/models/cassandra/model.ts';
-import { checkedSettings } from '#simulation/design/settings.ts';
-import { adviceFor, changesOf } from '../advised.ts';
-import { proseOf } from '../set-ups.ts';
+import { checkedSettings } from '#simulation/design/model-settings.ts';
+import { adviceFor, changesOf } from '../advised-changes.ts';
+import { proseOf } from '../configs.ts';
 import { fewestFaults } from '../verdict.ts';
 
 // The pages are those of https://cassandra.apache.org/doc/latest/ unless another address is given.

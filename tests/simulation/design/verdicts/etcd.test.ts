@@ -1,7 +1,7 @@
 /** What etcd's documentation and published analyses say, in our words. Each title ends with the id of its source. */
 import { describe, expect, test } from 'vitest';
 import { etcdModel } from '#simulation/design/models/etcd/model.ts';
-import { checkedSettings } from '#simulation/design/settings.ts';
+import { checkedSettings } from '#simulation/design/model-settings.ts';
 import { adviceFor, answerTo, fewestFaults } from '../verdict.ts';
 
 const faults = fewestFaults.bind(null, etcdModel);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { kafkaModel } from '#simulation/design/models/kafka/model.ts';
-import { checkedSettings, completeSettings } from '#simulation/design/settings.ts';
-import { adviceFor, changesOf } from '../advised.ts';
+import { checkedSettings, completeSettings } from '#simulation/design/model-settings.ts';
+import { adviceFor, changesOf } from '../advised-changes.ts';
 import { answerTo, fewestFaults } from '../verdict.ts';
 
 const usual = { replicas: '3', zones: '1+1+1', controllers: 'separate', controllerZones: 'spread', offsets: '3' };

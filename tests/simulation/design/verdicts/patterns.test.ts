@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { lockModel } from '#simulation/design/models/lock/model.ts';
 import { outboxModel } from '#simulation/design/models/outbox/model.ts';
 import { retryModel } from '#simulation/design/models/retry/model.ts';
-import { checkedSettings, completeSettings } from '#simulation/design/settings.ts';
-import { adviceFor, changesOf } from '../advised.ts';
+import { checkedSettings, completeSettings } from '#simulation/design/model-settings.ts';
+import { adviceFor, changesOf } from '../advised-changes.ts';
 import { answerTo, fewestFaults } from '../verdict.ts';
 
 describe('Kleppmann, How to do distributed locking', () => {

@@ -5,8 +5,8 @@ import { holds } from '#simulation/design/condition.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { postgresqlModel } from '#simulation/design/models/postgresql/model.ts';
-import { completeSettings } from '#simulation/design/settings.ts';
-import { proseOf } from '../set-ups.ts';
+import { completeSettings } from '#simulation/design/model-settings.ts';
+import { proseOf } from '../configs.ts';
 import { answerTo, fewestFaults } from '../verdict.ts';
 
 const faultsTo =

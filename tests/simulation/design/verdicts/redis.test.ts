@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { redisModel } from '#simulation/design/models/redis/model.ts';
-import { proseOf } from '../set-ups.ts';
+import { proseOf } from '../configs.ts';
 import { adviceFor, answerTo, fewestFaults } from '../verdict.ts';
 
 const faults = fewestFaults.bind(null, redisModel);

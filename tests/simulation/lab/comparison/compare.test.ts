@@ -1,22 +1,22 @@
 /** Questions that engineers have asked, put to the lab's comparison. */
 import { expect, test } from 'vitest';
-import { changesOf } from '#simulation/lab/comparison/changes.ts';
+import { changesOf } from '#simulation/lab/comparison/lab-changes.ts';
 import { comparisonSettings } from '#simulation/lab/comparison/comparison-link.ts';
-import { caveatsOf, findingOf } from '#simulation/lab/comparison/comparison-words.ts';
+import { caveatsOf, findingOf } from '#simulation/lab/comparison/comparison-text.ts';
 import { inCharge } from '#simulation/lab/comparison/lanes.ts';
-import { originalOf } from '#simulation/lab/comparison/original.ts';
+import { originalOf } from '#simulation/lab/comparison/original-run.ts';
 import { firstFaultOf, type Timeline } from '#simulation/lab/comparison/timeline.ts';
 import { healing } from '#simulation/lab/cut-links.ts';
 import { splitting } from '#simulation/lab/lab-moves.ts';
 import { KEPT } from '#simulation/lab/lab-run.ts';
-import { linkText } from '#simulation/lab/settings-text.ts';
-import { defaultSettings, firstSettings, healthyNetwork } from '#simulation/lab/settings.ts';
+import { linkText } from '#simulation/lab/settings-params.ts';
+import { defaultSettings, firstSettings, healthyNetwork } from '#simulation/lab/lab-settings.ts';
 import { takeTo } from '#simulation/lab/start-run.ts';
 import type { LabModel } from '#view/screens/lab/lab-model.ts';
 import { narrationOf } from '#view/screens/lab/narration.tsx';
 import { settingsIn } from '#view/screens/lab/settings-link.ts';
 import { modelOf, openedElsewhere, positionOf, progressOf } from '#tests/view/screens/lab/open-lab.ts';
-import { again, total } from './compared.ts';
+import { again, total } from './rerun.ts';
 
 function split(model: LabModel, ...side: readonly string[]): void {
   const { setUp, run } = progressOf(model);

@@ -1,13 +1,13 @@
 /** What holds for the comparisons of every protocol. */
 import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
-import { changesOf } from '#simulation/lab/comparison/changes.ts';
+import { changesOf } from '#simulation/lab/comparison/lab-changes.ts';
 import { compare } from '#simulation/lab/comparison/compare.ts';
-import { timelineEntries, findingOf } from '#simulation/lab/comparison/comparison-words.ts';
-import { originalOf } from '#simulation/lab/comparison/original.ts';
+import { timelineEntries, findingOf } from '#simulation/lab/comparison/comparison-text.ts';
+import { originalOf } from '#simulation/lab/comparison/original-run.ts';
 import { createLabRun, nothingYet } from '#simulation/lab/lab-run.ts';
-import type { LabSetUp } from '#simulation/lab/lab-set-up.ts';
-import type { Past } from '#simulation/lab/settings.ts';
+import type { LabSetUp } from '#simulation/lab/lab-config.ts';
+import type { Past } from '#simulation/lab/lab-settings.ts';
 import { takeTo, type StartedRun } from '#simulation/lab/start-run.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import { moves } from '#simulation/simulator/moves.ts';

@@ -1,19 +1,19 @@
 /** No change that is known to be unsafe may look free, in any protocol and from any setting. */
 import { expect, test } from 'vitest';
 import { assessmentOf, refusalOf } from '#simulation/lab/assessment.ts';
-import { changesOf } from '#simulation/lab/comparison/changes.ts';
+import { changesOf } from '#simulation/lab/comparison/lab-changes.ts';
 import { compare, type Comparison } from '#simulation/lab/comparison/compare.ts';
-import { findingOf, comparedTotals } from '#simulation/lab/comparison/comparison-words.ts';
-import { originalOf } from '#simulation/lab/comparison/original.ts';
+import { findingOf, comparedTotals } from '#simulation/lab/comparison/comparison-text.ts';
+import { originalOf } from '#simulation/lab/comparison/original-run.ts';
 import { warningOf } from '#simulation/lab/comparison/warning.ts';
 import { createLabRun } from '#simulation/lab/lab-run.ts';
-import { healthyNetwork, type LabSettings } from '#simulation/lab/settings.ts';
-import { harmfulRun } from '#simulation/lab/unlucky-run.ts';
+import { healthyNetwork, type LabSettings } from '#simulation/lab/lab-settings.ts';
+import { harmfulRun } from '#simulation/lab/fuzz-run.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { createLabModel } from '#view/screens/lab/lab-model.ts';
 import { modelOf, progressOf, setUpOf } from '#tests/view/screens/lab/open-lab.ts';
-import { again } from './compared.ts';
+import { again } from './rerun.ts';
 
 const entries = await Promise.all(Object.values(catalog).map((load) => load()));
 const protocols = entries.map((entry) => [entry.id, entry] as const);

@@ -1,6 +1,6 @@
 import { appendEntries } from '#study/drills/families/append-entries.ts';
 import { receiveAppendEntries } from '#simulation/protocols/raft/replication.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 import { raftServer, withTerms } from '../raft-server.ts';
 
 testFamily(appendEntries, ({ log, currentTerm, entries, ...fields }) => {

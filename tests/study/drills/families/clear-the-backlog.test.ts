@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { levels } from '#study/assessment/drill-head.ts';
+import { levels } from '#study/assessment/drill-metadata.ts';
 import { clearTheBacklog } from '#study/drills/families/clear-the-backlog.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 import { sampleDrill } from '../sample-drill.ts';
 
 const WATCHED_MS = 700_000;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Grid } from '#content/questions/item.ts';
 import { committedEntries } from '#study/drills/families/committed-entries.ts';
-import { levels } from '#study/assessment/drill-head.ts';
+import { levels } from '#study/assessment/drill-metadata.ts';
 import { receiveAppendEntriesReply } from '#simulation/protocols/raft/replication.ts';
 import { becomeLeader } from '#simulation/protocols/raft/server.ts';
-import { situationOf } from '#study/drills/drill-of.ts';
-import { testFamily } from '../family-laws.ts';
+import { situationOf } from '#study/drills/build-drill.ts';
+import { testFamily } from '../family-properties.ts';
 import { rightTexts } from '../guessers.ts';
 import { raftServer } from '../raft-server.ts';
 import { sampleDrill } from '../sample-drill.ts';

@@ -1,5 +1,5 @@
 import { compareVectors } from '#study/drills/families/compare-vectors.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 
 /** Every single change that a vector stands for. */
 const changesIn = (vector: readonly number[]) =>

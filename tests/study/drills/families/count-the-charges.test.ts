@@ -1,7 +1,7 @@
 import { countTheCharges } from '#study/drills/families/count-the-charges.ts';
 import { requestResponse, server } from '#simulation/protocols/request-response/protocol.ts';
-import { testFamily } from '../family-laws.ts';
-import { loneNode } from '../lone-node.ts';
+import { testFamily } from '../family-properties.ts';
+import { loneNode } from '../isolated-node.ts';
 
 testFamily(countTheCharges, ({ attempts, forgetsKeys }) => {
   const provider = loneNode(requestResponse({ retries: 0 }), server, 2);

@@ -1,6 +1,6 @@
 import { electionWinners } from '#study/drills/families/election-winners.ts';
 import { receiveRequestVote, receiveVote, startElection } from '#simulation/protocols/raft/election.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 import { raftServer } from '../raft-server.ts';
 
 testFamily(electionWinners, (logs) =>

@@ -1,7 +1,7 @@
 import { fencedWrite } from '#study/drills/families/fenced-write.ts';
 import { leaseLock, store } from '#simulation/protocols/lease-lock/protocol.ts';
-import { testFamily } from '../family-laws.ts';
-import { loneNode } from '../lone-node.ts';
+import { testFamily } from '../family-properties.ts';
+import { loneNode } from '../isolated-node.ts';
 
 testFamily(fencedWrite, (steps) => {
   const storage = loneNode(leaseLock({ duration: 30 }), store, 3);

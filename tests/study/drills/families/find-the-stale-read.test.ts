@@ -1,7 +1,7 @@
 import { findTheStaleRead } from '#study/drills/families/find-the-stale-read.ts';
 import { serverName } from '#study/drills/server-name.ts';
-import { testFamily } from '../family-laws.ts';
-import { groupsOf } from '../groups.ts';
+import { testFamily } from '../family-properties.ts';
+import { groupsOf } from '../combinations.ts';
 
 // Tries every group of machines that could have confirmed the write against every group that could answer the read.
 testFamily(findTheStaleRead, ({ asksForStale, stores }) =>

@@ -2,8 +2,8 @@ import { keepOneWrite } from '#study/drills/families/keep-one-write.ts';
 import { lastWriterWins, type LastWriterWins } from '#simulation/protocols/last-writer-wins/protocol.ts';
 import { register } from '#simulation/simulator/checkers/specs.ts';
 import type { MessageOf } from '#simulation/simulator/protocol.ts';
-import { testFamily } from '../family-laws.ts';
-import { loneNode } from '../lone-node.ts';
+import { testFamily } from '../family-properties.ts';
+import { loneNode } from '../isolated-node.ts';
 
 testFamily(keepOneWrite, ({ rule, version, writes }) => {
   if (rule === 'version') {

@@ -1,7 +1,7 @@
 import { linearizableReads } from '#study/drills/families/linearizable-reads.ts';
 import { linearizable } from '#simulation/simulator/checkers/linearizable.ts';
 import { register } from '#simulation/simulator/checkers/specs.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 
 // A read is to blame if the history is linearizable without it.
 testFamily(linearizableReads, ({ first, writes, reads }) =>

@@ -1,7 +1,7 @@
 import { mergeTheCarts } from '#study/drills/families/merge-the-carts.ts';
 import { expect } from 'vitest';
 import { orSet, valueOf } from '#simulation/protocols/or-set/protocol.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 
 const { empty, update, merge } = orSet();
 

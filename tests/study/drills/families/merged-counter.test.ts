@@ -1,5 +1,5 @@
 import { mergedCounter } from '#study/drills/families/merged-counter.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 
 // Every like or sale gets a name, and the copies pass on all the names that they know.
 testFamily(mergedCounter, ({ copies, merges, stock }) => {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { assert } from '#base/assert.ts';
 import { moveTheKeys } from '#study/drills/families/move-the-keys.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 
 /** Walks round the ring one place at a time. */
 function holdersOf(key: number, points: readonly number[], copies: number): string {

@@ -1,13 +1,13 @@
 import { orderByLamport } from '#study/drills/families/order-by-lamport.ts';
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { levels } from '#study/assessment/drill-head.ts';
-import { situationOf } from '#study/drills/drill-of.ts';
+import { levels } from '#study/assessment/drill-metadata.ts';
+import { situationOf } from '#study/drills/build-drill.ts';
 import { serverName } from '#study/drills/server-name.ts';
 import { clocks, type Clocks } from '#simulation/protocols/clocks/protocol.ts';
 import type { MessageOf } from '#simulation/simulator/protocol.ts';
-import { testFamily } from '../family-laws.ts';
-import { loneNode } from '../lone-node.ts';
+import { testFamily } from '../family-properties.ts';
+import { loneNode } from '../isolated-node.ts';
 
 testFamily(orderByLamport, ({ counts, events }, offered) => {
   const nodes = counts.map((count, server) => {

@@ -1,7 +1,7 @@
 import { paxosValue } from '#study/drills/families/paxos-value.ts';
 import type { PaxosVolatile } from '#simulation/protocols/paxos/messages.ts';
 import { paxos } from '#simulation/protocols/paxos/protocol.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 
 const { newDisk, step } = paxos();
 

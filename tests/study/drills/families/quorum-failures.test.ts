@@ -1,6 +1,6 @@
 import { quorumFailures } from '#study/drills/families/quorum-failures.ts';
 import { isQuorum } from '#simulation/protocols/raft/server.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 
 testFamily(quorumFailures, ({ clusters, losesZone, asksForSurvivor }) =>
   clusters.flatMap(({ zones, crashes }, at) => {

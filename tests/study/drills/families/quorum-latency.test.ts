@@ -1,7 +1,7 @@
 import { quorumLatency } from '#study/drills/families/quorum-latency.ts';
 import { appendRequest, receiveAppendEntriesReply } from '#simulation/protocols/raft/replication.ts';
 import { becomeLeader } from '#simulation/protocols/raft/server.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 import { raftServer } from '../raft-server.ts';
 
 testFamily(quorumLatency, ({ followers, writes, isChain }) => {

@@ -1,6 +1,6 @@
 import { readDuringACut } from '#study/drills/families/read-during-a-cut.ts';
-import { testFamily } from '../family-laws.ts';
-import { groupsOf } from '../groups.ts';
+import { testFamily } from '../family-properties.ts';
+import { groupsOf } from '../combinations.ts';
 
 testFamily(readDuringACut, ({ members, crashed, writeAt, readAt, tellsOutcome, isLinearizable, prices }) => {
   /** The first `count` members may decide if no group of the same size could decide without one of them. */

@@ -1,6 +1,6 @@
 import { readInASession } from '#study/drills/families/read-in-a-session.ts';
 import { sessionViolations, type SessionEvent } from '#simulation/simulator/checkers/sessions.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 
 const guarantees = { write: 'readYourWrites', read: 'monotonicReads' };
 const upTo = (length: number) => Array.from({ length }, (_, at) => at + 1);

@@ -1,7 +1,7 @@
 import { reconcileThePods } from '#study/drills/families/reconcile-the-pods.ts';
 import { cacheNode, controller, replicaSet } from '#simulation/protocols/kubernetes-replica-set/protocol.ts';
-import { testFamily } from '../family-laws.ts';
-import { loneNode } from '../lone-node.ts';
+import { testFamily } from '../family-properties.ts';
+import { loneNode } from '../isolated-node.ts';
 
 testFamily(reconcileThePods, ({ trouble, start, changes }) => {
   const view = { wanted: start, pods: start };

@@ -1,8 +1,8 @@
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import { suspectAServer } from '#study/drills/families/suspect-a-server.ts';
 import { heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
-import { testFamily } from '../family-laws.ts';
-import { loneNode } from '../lone-node.ts';
+import { testFamily } from '../family-properties.ts';
+import { loneNode } from '../isolated-node.ts';
 
 testFamily(suspectAServer, ({ question, timeout, now, servers }) => {
   const found = servers.filter(({ state, heardAt }) => {

@@ -1,5 +1,5 @@
 import { timeAPage } from '#study/drills/families/time-a-page.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 
 // Lets the page run, one millisecond at a time.
 testFamily(timeAPage, ({ calls }) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { tuneTheQuorums } from '#study/drills/families/tune-the-quorums.ts';
 import { changeSolver, cassandraHarms } from '../design-solvers.ts';
-import { testFamily } from '../family-laws.ts';
+import { testFamily } from '../family-properties.ts';
 import { rightTexts } from '../guessers.ts';
 import { sampleDrill } from '../sample-drill.ts';
 

@@ -1,7 +1,7 @@
 /** Each law is about one more event, after a log from two devices that has merges, undone grades and wrong clocks. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { levelWords } from '#view/features/memory/memory-words.ts';
+import { levelWords } from '#view/features/memory/memory-labels.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { conceptLevels, isRecallLow, strengths, type ConceptLevel } from '#study/progress/memory/concept-level.ts';
 import { DAY_MS, studyDayOf } from '#study/scheduling/study-day.ts';

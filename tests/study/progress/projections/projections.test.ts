@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type EventBody, type LogEvent } from '#study/progress/log/event.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
-import { unfitReason } from '#study/progress/log/limits.ts';
+import { unfitReason } from '#study/progress/log/log-limits.ts';
 import { replay } from '#study/progress/projections/replay.ts';
 import type { Rows, SubjectKind } from '#study/progress/projections/rows.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';

@@ -5,7 +5,7 @@ import { replay, replayInSlices, replaySubject } from '#study/progress/projectio
 import { partsOf, subjectsOf } from '#study/progress/projections/subjects.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { grades } from '#study/scheduling/memory.ts';
-import { correctionsIn, inOrder } from '#study/progress/log/order.ts';
+import { correctionsIn, inOrder } from '#study/progress/log/event-order.ts';
 import { arrivals, eventAfter, gradeOf, histories } from '#tests/support/histories.ts';
 
 const rowsOf = (events: readonly LogEvent[]) => replay(events, fsrs);

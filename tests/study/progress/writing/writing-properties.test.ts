@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
-import { inOrder } from '#study/progress/log/order.ts';
+import { inOrder } from '#study/progress/log/event-order.ts';
 import { isKnown } from '#study/progress/projections/subjects.ts';
 import { choiceOf, deletionOf, editOf } from '#study/progress/writing/writing-edits.ts';
 import { isPresent, needsChoice, rivalsOf, textOf, writingKinds } from '#study/progress/writing/writing.ts';

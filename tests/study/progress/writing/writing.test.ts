@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { unfitReason } from '#study/progress/log/limits.ts';
+import { unfitReason } from '#study/progress/log/log-limits.ts';
 import { isKnown } from '#study/progress/projections/subjects.ts';
 import { deletionOf, editOf, revivalOf, textsWritten } from '#study/progress/writing/writing-edits.ts';
 import { isDeletionDisputed, isPresent, needsChoice, textsOf } from '#study/progress/writing/writing.ts';

@@ -8,7 +8,7 @@ import {
   asTyped,
   withPicturesShown,
 } from '#view/features/cards/card-draft.ts';
-import { mistakeReport, reportedPlace, reportAddress } from '#view/features/cards/mistake-text.ts';
+import { mistakeReport, reportedPlace, reportAddress } from '#view/features/cards/mistake-report.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 test('hidden words get the next number, and colons, braces and spaces stay outside the gap', () => {

@@ -3,7 +3,7 @@ import { finalBoard } from '#view/figures/play/final-board.ts';
 import { marksOn } from '#view/figures/play/marks.ts';
 import { nodeSentences, nodeView } from '#view/figures/board/node-view.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { loadedGame } from '#tests/support/loaded-game.ts';
 

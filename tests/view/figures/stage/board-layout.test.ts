@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { bendOf, seatsIn } from '#view/figures/stage/board-layout.ts';
-import { distanceFromLine, RIM } from '#view/figures/stage/places.ts';
+import { distanceFromLine, RIM } from '#view/figures/stage/stage-geometry.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 
 const nodes = Array.from('ABCDEFGH', (name): BoardNode => ({

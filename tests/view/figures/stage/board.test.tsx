@@ -4,14 +4,14 @@ import { useMemo, useState } from 'preact/hooks';
 import { expect, test, vi } from 'vitest';
 import { beginPlay, makeMove } from '#simulation/puzzles/play.ts';
 import { boardMoves } from '#simulation/puzzles/board-moves.ts';
-import { boardOfReplay } from '#view/figures/play/board-of-replay.ts';
+import { boardOfReplay } from '#view/figures/play/replay-board.ts';
 import { Board } from '#view/figures/stage/board.tsx';
 import { sceneryOf, sceneryOfGame } from '#view/figures/stage/scenery.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { latencyMapGame } from '#simulation/puzzles/games/latency-map-game.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { gameOfShop } from '#tests/simulation/puzzles/game-of-shop.ts';
+import { gameOfShop } from '#tests/simulation/puzzles/shop-game.ts';
 
 /** Shows a customer and a shop that can be played with. */
 function show(varied: Partial<PuzzleSystem> = {}) {

@@ -4,13 +4,13 @@ import { expect, test, vi } from 'vitest';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import { solutionOf } from '#authoring/prove/step-moves.ts';
 import type { AskOf } from '#content/lessons/step.ts';
-import { boardOfReplay } from '#view/figures/play/board-of-replay.ts';
+import { boardOfReplay } from '#view/figures/play/replay-board.ts';
 import { boardMoves } from '#simulation/puzzles/board-moves.ts';
 import { stepPlay } from '#view/figures/play/step-play.ts';
 import { Board } from '#view/figures/stage/board.tsx';
 import { sceneryOfGame, type Scenery } from '#view/figures/stage/scenery.ts';
 import { settingOfStep } from '#view/figures/timeline/step-story.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 
 /** A has accepted x in ballot 1, and C has just begun ballot 3. */

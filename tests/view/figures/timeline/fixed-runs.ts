@@ -1,14 +1,14 @@
 /** The runs that a course draws without a board, and what must hold for the drawing of any run. */
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { withSimulatedRuns } from '#authoring/parse/simulated-runs.ts';
+import { withSimulatedRuns } from '#authoring/parse/expand-runs.ts';
 import type { Run } from '#content/figures/figure.ts';
 import type { HistoryOperation } from '#content/reference/models.ts';
 import { runOfHistory } from '#view/figures/model-map/model-history.ts';
 import { collisionsIn } from '#view/figures/pictures/collisions.ts';
 import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
 import { playbackOf } from '#view/figures/timeline/playback.ts';
-import { storyOfRun } from '#view/figures/timeline/story-of-run.ts';
-import { runOfRecord } from '#view/figures/transcript/run-of-record.ts';
+import { storyOfRun } from '#view/figures/timeline/run-to-story.ts';
+import { runOfRecord } from '#view/figures/transcript/record-to-run.ts';
 import { pinnedCourse, pinnedJson } from '#tests/support/pinned-course.ts';
 
 export interface NamedRun {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { layOutStory } from '#view/figures/timeline/lay-out-story.ts';
-import { storySentences, turningPointsOf } from '#view/figures/timeline/story-words.ts';
+import { storySentences, turningPointsOf } from '#view/figures/timeline/describe-story.ts';
 import type { Story } from '#view/figures/timeline/story.ts';
 import { endingRun, rounds } from './course-runs.ts';
 

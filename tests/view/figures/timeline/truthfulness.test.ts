@@ -6,10 +6,10 @@ import { collisionsIn } from '#view/figures/pictures/collisions.ts';
 import { widthOf } from '#view/figures/pictures/sketch.ts';
 import { decidingFacts } from '#view/figures/timeline/deciding-facts.ts';
 import { layOutStory } from '#view/figures/timeline/lay-out-story.ts';
-import { storySentences } from '#view/figures/timeline/story-words.ts';
+import { storySentences } from '#view/figures/timeline/describe-story.ts';
 import type { Story, StoryEvent } from '#view/figures/timeline/story.ts';
-import { startOf } from '#simulation/puzzles/start.ts';
-import { roundTelling } from '#view/screens/puzzles/telling.ts';
+import { startOf } from '#simulation/puzzles/round-paths.ts';
+import { roundTelling } from '#view/screens/puzzles/timeline-options.ts';
 import { pillWidth } from '#view/ui/drawing/geometry.ts';
 import { courseRuns, roundOf, runOf, type Run } from './course-runs.ts';
 

@@ -5,12 +5,12 @@ import { sectionOfItem } from '#study/assessment/mixed-draw.ts';
 import { openingOf } from '#study/assessment/openings.ts';
 import type { CheckBank, ConceptPages, ModuleContent } from '#content/compiled.ts';
 import type { ItemHead } from '#content/questions/item.ts';
-import { drillHead, parseDrillId } from '#study/assessment/drill-head.ts';
-import { drillOf } from '#study/drills/drill-of.ts';
+import { drillHead, parseDrillId } from '#study/assessment/drill-metadata.ts';
+import { drillOf } from '#study/drills/build-drill.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { headOf, startAttempt } from '#study/assessment/check-attempt.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { wholeQuestion } from '#content/questions/question-words.ts';
+import { wholeQuestion } from '#content/questions/question-text.ts';
 import { pinnedFiles } from '#tests/support/pinned-course.ts';
 
 const files = pinnedFiles();

@@ -10,7 +10,7 @@ import { valueOf } from '#tests/support/stores.ts';
 import { append } from '#tests/support/studying.ts';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { createCheckModel } from '#view/screens/check/check-model.ts';
-import { ResultWays } from '#view/screens/check/result-ways.tsx';
+import { ResultWays } from '#view/screens/check/result-actions.tsx';
 import { root } from '#tests/support/built-site.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { readCourse } from '#tools/screenshots/studied-weeks.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { draftOf } from '#view/features/item/draft.ts';
+import { draftOf } from '#view/features/item/answer-draft.ts';
 import {
   answerItem,
   askNext,

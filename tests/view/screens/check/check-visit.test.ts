@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
 import type { CheckBank } from '#content/compiled.ts';
-import { draftOf, emptyDraft } from '#view/features/item/draft.ts';
+import { draftOf, emptyDraft } from '#view/features/item/answer-draft.ts';
 import { createCheckModel, type CheckModel } from '#view/screens/check/check-model.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { cardsOfConcept } from '#study/planner/cards-of-concept.ts';
+import { cardsOfConcept } from '#study/planner/concept-cards.ts';
 import { conceptLevels } from '#study/progress/memory/concept-level.ts';
 import { LevelExplanation } from '#view/screens/concepts/level-explanation.tsx';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';

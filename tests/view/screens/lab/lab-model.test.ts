@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { LabModel } from '#view/screens/lab/lab-model.ts';
 import { nodeMoves, splitting } from '#simulation/lab/lab-moves.ts';
 import { createLabRun } from '#simulation/lab/lab-run.ts';
-import { firstSettings, type LabSettings } from '#simulation/lab/settings.ts';
+import { firstSettings, type LabSettings } from '#simulation/lab/lab-settings.ts';
 import { moves } from '#simulation/simulator/moves.ts';
 import { isCut } from '#simulation/simulator/world.ts';
 import { modelOf, openedElsewhere, positionOf, progressOf, setUpOf, whatIf } from './open-lab.ts';

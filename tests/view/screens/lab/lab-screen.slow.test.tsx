@@ -3,9 +3,9 @@ import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-libra
 import { afterEach, expect, test, vi } from 'vitest';
 import { labScreen } from '#view/screens/lab/lab-screen.tsx';
 import { settingsIn } from '#view/screens/lab/settings-link.ts';
-import { linkText } from '#simulation/lab/settings-text.ts';
-import { firstSettings } from '#simulation/lab/settings.ts';
-import { arriveAt } from '#tests/support/arrive-at.ts';
+import { linkText } from '#simulation/lab/settings-params.ts';
+import { firstSettings } from '#simulation/lab/lab-settings.ts';
+import { arriveAt } from '#tests/support/link-fragment.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { whatIf } from './open-lab.ts';

@@ -7,7 +7,7 @@ import { simulate } from '#view/figures/runs/simulate.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
 import { labScreen } from '#view/screens/lab/lab-screen.tsx';
 import { settingsIn } from '#view/screens/lab/settings-link.ts';
-import { arriveAt } from '#tests/support/arrive-at.ts';
+import { arriveAt } from '#tests/support/link-fragment.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 
 async function open(link: string) {

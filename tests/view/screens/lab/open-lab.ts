@@ -4,10 +4,10 @@ import { catalog } from '#simulation/protocols/catalog.ts';
 import { createLabModel, type LabModel } from '#view/screens/lab/lab-model.ts';
 import type { RunProgress } from '#view/screens/lab/lab-state.ts';
 import type { LabRun } from '#simulation/lab/lab-run.ts';
-import { labSetUp, type LabSetUp } from '#simulation/lab/lab-set-up.ts';
+import { labSetUp, type LabSetUp } from '#simulation/lab/lab-config.ts';
 import { settingsIn } from '#view/screens/lab/settings-link.ts';
-import { linkText } from '#simulation/lab/settings-text.ts';
-import type { LabSettings } from '#simulation/lab/settings.ts';
+import { linkText } from '#simulation/lab/settings-params.ts';
+import type { LabSettings } from '#simulation/lab/lab-settings.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 
 /** The cluster that the lab makes from these settings. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { settingsIn } from '#view/screens/lab/settings-link.ts';
-import { linkText } from '#simulation/lab/settings-text.ts';
-import { labFaultKinds, type LabSettings } from '#simulation/lab/settings.ts';
+import { linkText } from '#simulation/lab/settings-params.ts';
+import { labFaultKinds, type LabSettings } from '#simulation/lab/lab-settings.ts';
 
 const time = fc.integer({ min: 0, max: 1000 }).map((tenths) => tenths / 10);
 const span = fc.tuple(time, time).map(([one, other]) => [Math.min(one, other), Math.max(one, other)] as const);

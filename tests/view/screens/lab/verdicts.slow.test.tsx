@@ -2,8 +2,8 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import type { LabModel } from '#view/screens/lab/lab-model.ts';
-import type { LabSettings } from '#simulation/lab/settings.ts';
-import { VerdictPart } from '#view/screens/lab/verdict-part.tsx';
+import type { LabSettings } from '#simulation/lab/lab-settings.ts';
+import { VerdictPart } from '#view/screens/lab/safety-check-panel.tsx';
 import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 import { searching, type SearchQuestion } from '#device/workers/protocol-search.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';

@@ -5,12 +5,12 @@ import { describe, expect, test } from 'vitest';
 import { whatIfsFile, type WhatIf } from '#content/simulations/what-if.ts';
 import { momentOf } from '#simulation/lab/moment.ts';
 import { catalog } from '#simulation/protocols/catalog.ts';
-import { conditionErrors, testOf } from '#simulation/puzzles/condition.ts';
+import { conditionErrors, testOf } from '#simulation/puzzles/game-condition.ts';
 import { worldObservations } from '#simulation/puzzles/world-game.ts';
 import type { LabModel } from '#view/screens/lab/lab-model.ts';
-import { labWindow } from '#view/screens/lab/lab-window.ts';
+import { labWindow } from '#view/screens/lab/diagram-window.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
-import { again, total } from '#tests/simulation/lab/comparison/compared.ts';
+import { again, total } from '#tests/simulation/lab/comparison/rerun.ts';
 import { modelOf, progressOf } from './open-lab.ts';
 
 const file = join(import.meta.dirname, '../../../../content/distributed-systems/what-ifs.json');

@@ -2,14 +2,14 @@
 /** What the widget of every action has to do, tried on its sample. */
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import { describe, expect, test } from 'vitest';
-import type { Reader } from '#authoring/action-for-authors.ts';
+import type { Reader } from '#authoring/action-authoring.ts';
 import { actionOf } from '#authoring/actions.ts';
 import { rulesOf } from '#content/actions/actions.ts';
 import { plainText } from '#content/text/markup.ts';
 import { rightAnswerOf } from '#content/lessons/step-answers.ts';
 import type { Ask } from '#content/lessons/step.ts';
-import { LONGEST_NAME_CHARACTERS } from '#study/progress/log/limits.ts';
-import { ToldStep } from '#view/features/reading/told-step.tsx';
+import { LONGEST_NAME_CHARACTERS } from '#study/progress/log/log-limits.ts';
+import { ToldStep } from '#view/features/reading/step-as-prose.tsx';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import { prepareStep, StepView } from '#view/screens/lesson/step/step-view.tsx';
 import { lastStepOf, markedSamples, SAMPLE_WHY, samples, withSample } from '#tests/authoring/sample-steps.ts';

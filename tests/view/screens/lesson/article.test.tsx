@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { readPart } from '#view/screens/lesson/lesson-moves.ts';
+import { readPart } from '#view/screens/lesson/lesson-navigation.ts';
 import { unloadedLesson } from '#view/screens/lesson/lesson-state.ts';
 import { restoreVisit, visitOf } from '#view/screens/lesson/lesson-visit.ts';
 import { removeAllVisits } from '#device/services/device/visits.ts';

@@ -2,7 +2,7 @@
 import { screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { digestOfLines } from '#authoring/lint/code-rules.ts';
-import { pathOfMovedBlock } from '#view/screens/lesson/lesson-places.ts';
+import { pathOfMovedBlock } from '#view/screens/lesson/lesson-positions.ts';
 import { deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

@@ -8,7 +8,7 @@ import { fakeServices, type FakeServices } from '#tests/support/fake-services.ts
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
 import { append } from '#tests/support/studying.ts';
-import { findablesOf } from '#study/text-search/findable.ts';
+import { findablesOf } from '#study/text-search/search-documents.ts';
 import { atStep, gradeCards, logOf, openAnew } from './reader.ts';
 
 /** Three main steps, followed by a question, a statement, a dial and a question in one's own words. */

@@ -7,7 +7,7 @@ import { fakeServices, type FakeServices } from '#tests/support/fake-services.ts
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { findablesOf } from '#study/text-search/findable.ts';
+import { findablesOf } from '#study/text-search/search-documents.ts';
 import { openAnew } from './reader.ts';
 
 const drawing = (meaning: string) => ({ meaning, nodes: [{ id: 'ferry', at: [80, 50] as [number, number] }] });

@@ -5,7 +5,7 @@ import { parsedCourse } from '#build/compiled-content.ts';
 import { compile } from '#authoring/compile/compile.ts';
 import type { DeeperContent, ModuleContent } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
-import { proseOf } from '#content/lessons/minutes.ts';
+import { proseOf } from '#content/lessons/blocks.ts';
 import { blocksOfLesson, isArticle } from '#content/lessons/lesson.ts';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import { Article } from '#view/screens/lesson/article/article.tsx';

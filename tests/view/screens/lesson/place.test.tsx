@@ -3,7 +3,7 @@
 import { cleanup, screen } from '@testing-library/preact';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
-import { savedPlace } from '#view/screens/lesson/lesson-places.ts';
+import { savedPlace } from '#view/screens/lesson/lesson-positions.ts';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { removeAllVisits } from '#device/services/device/visits.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { notesIn } from '#view/features/notes/note.ts';
 import { searchScreen } from '#view/screens/search/search-screen.tsx';
-import { notesScreen } from '#view/screens/you/notes-screen.tsx';
+import { notesScreen } from '#view/screens/progress/notes-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 import { openAnew } from './reader.ts';

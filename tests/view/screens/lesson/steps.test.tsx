@@ -10,7 +10,7 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { findablesOf } from '#study/text-search/findable.ts';
+import { findablesOf } from '#study/text-search/search-documents.ts';
 import { finish, unfold } from './reader.ts';
 
 const content = fixtureContent(inSteps);

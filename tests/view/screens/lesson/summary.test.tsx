@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { PrintedSection } from '#view/features/print/printed-reading.tsx';
 import { checkScreen } from '#view/screens/check/check-screen.tsx';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
-import { stepsToRepeat } from '#view/screens/lesson/lesson-moves.ts';
+import { stepsToRepeat } from '#view/screens/lesson/lesson-navigation.ts';
 import { summaryScreen } from '#view/screens/lesson/summary-screen.tsx';
 import { moduleScreen } from '#view/screens/module/module-screen.tsx';
 import { revisionScreen } from '#view/screens/module/revision-screen.tsx';
@@ -16,7 +16,7 @@ import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append } from '#tests/support/studying.ts';
-import { findablesOf } from '#study/text-search/findable.ts';
+import { findablesOf } from '#study/text-search/search-documents.ts';
 import { atStep, finish, follow, openAnew, unfold } from './reader.ts';
 
 const content = fixtureContent((fixture) => {

@@ -4,15 +4,15 @@ import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { claimBoard } from '#view/figures/play/claim-board.ts';
 import { finalBoard } from '#view/figures/play/final-board.ts';
 import { marksOn, type BoardMarking } from '#view/figures/play/marks.ts';
-import { tagsOf, tagWords } from '#view/figures/board/tags.ts';
-import { targetsOn } from '#view/figures/stage/target-words.ts';
+import { tagsOf, tagWords } from '#view/figures/board/node-tags.ts';
+import { targetsOn } from '#view/figures/stage/target-labels.ts';
 import { solutionPathOf } from '#simulation/puzzles/attempt.ts';
 import { isClaimRight, reasonFor } from '#simulation/puzzles/judge.ts';
-import { nearMissOf } from '#simulation/puzzles/start.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
 import { endingMarks } from '#view/screens/puzzles/ending-marks.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
-import { gameOf, puzzles } from '#tests/simulation/puzzles/written-truths.ts';
+import { gameOf, puzzles } from '#tests/simulation/puzzles/course-rounds.ts';
 
 const rounds = (puzzles as readonly ProvenPuzzle[]).flatMap(({ id, hides, rounds: own }) =>
   own.map((round) => ({ name: `${id}/${round.id}`, round, hides })),

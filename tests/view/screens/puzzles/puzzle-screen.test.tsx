@@ -5,10 +5,10 @@ import type { ModuleSummary, ProvenPuzzle, ProvenRound } from '#content/compiled
 import type { Repair } from '#content/puzzles/puzzle.ts';
 import { plainText } from '#content/text/markup.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
-import { sharedText, shareRun } from '#simulation/puzzles/share-link.ts';
+import { sharedText, shareRun } from '#simulation/puzzles/shared-run.ts';
 import { createPuzzleModel } from '#view/screens/puzzles/puzzle-model.ts';
 import { puzzleScreen } from '#view/screens/puzzles/puzzle-screen.tsx';
-import { wayAfterPuzzle } from '#view/screens/puzzles/way-on.ts';
+import { wayAfterPuzzle } from '#view/screens/puzzles/puzzle-next-action.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';

@@ -4,8 +4,8 @@ import { beforeEach, expect, test } from 'vitest';
 import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
 import { labScreen } from '#view/screens/lab/lab-screen.tsx';
 import { referenceScreen } from '#view/screens/reference/reference-screen.tsx';
-import { soundReferencePage } from '#tests/authoring/sound-reference-page.ts';
-import { arriveAt } from '#tests/support/arrive-at.ts';
+import { soundReferencePage } from '#tests/authoring/reference-page-fixture.ts';
+import { arriveAt } from '#tests/support/link-fragment.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 

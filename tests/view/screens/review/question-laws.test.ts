@@ -50,8 +50,8 @@ const courseAfter = buildCourse(5, cardsAfter);
 await Promise.all([
   import('#view/screens/review/load-questions.ts'),
   import('#view/screens/review/question-view.tsx'),
-  import('#study/planner/plan.ts'),
-  import('#study/drills/drill-of.ts'),
+  import('#study/planner/day-plan.ts'),
+  import('#study/drills/build-drill.ts'),
 ]);
 
 async function createLearner({ misses, daysKnown }: { misses: string[]; daysKnown: number }) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SHORTEST_READING_MS } from '#view/features/cards/double-tap.ts';
-import { answerQuestion, closeQuestion, skipQuestion } from '#view/screens/review/question-steps.ts';
+import { answerQuestion, closeQuestion, skipQuestion } from '#view/screens/review/question-transitions.ts';
 import {
   beginReview,
   gradeCard,

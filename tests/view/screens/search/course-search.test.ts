@@ -1,6 +1,6 @@
 /** Searches the real course in the way that people type. */
 import { expect, test } from 'vitest';
-import { answeringPassage } from '#study/text-search/answering-sentence.ts';
+import { answeringPassage } from '#study/text-search/best-passage.ts';
 import { searchCourse } from '#study/text-search/rank.ts';
 import { realCourseIndex } from '#tests/support/course-index.ts';
 import { isAnswered, publicQuestions } from '#tests/support/public-questions.ts';

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/pr
 import { expect, test } from 'vitest';
 import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
 import { todayScreen } from '#view/screens/today/today-screen.tsx';
-import { readSettings } from '#device/services/study/settings.ts';
+import { readSettings } from '#device/services/study/read-settings.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';

@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
 import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
 import { syncScreen } from '#view/screens/sync/sync-screen.tsx';
-import { readCode } from '#device/services/sync/pairing-code.ts';
+import { readCode } from '#device/services/sync/sync-code.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';

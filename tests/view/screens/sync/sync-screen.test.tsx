@@ -5,7 +5,7 @@ import { failed } from '#base/result.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { syncScreen } from '#view/screens/sync/sync-screen.tsx';
-import { codeOf, readCode } from '#device/services/sync/pairing-code.ts';
+import { codeOf, readCode } from '#device/services/sync/sync-code.ts';
 import { needsLearner } from '#device/services/sync/sync-status.ts';
 import type { Pairing } from '#device/sync/pairing.ts';
 import type { Remote, RemoteError } from '#device/sync/remote.ts';

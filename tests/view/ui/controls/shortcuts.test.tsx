@@ -2,7 +2,7 @@
 import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { trackClickedButton } from '#view/ui/controls/key-owner.ts';
-import { onEnter } from '#view/ui/controls/on-enter.ts';
+import { onEnter } from '#view/ui/controls/enter-key.ts';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 

@@ -2,7 +2,7 @@
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import type { Cluster } from './settings.ts';
 import { copiesWhere, copyAt, type State } from './state.ts';
-import { nodeLetters, siteOf } from './words.ts';
+import { nodeLetters, siteOf } from './describe-run.ts';
 
 export function board(cluster: Cluster, state: State): BoardState {
   const { coordinator, lastRead } = state;

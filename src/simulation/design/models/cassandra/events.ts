@@ -15,7 +15,7 @@ import { zoneLoss } from '#simulation/design/zones.ts';
 import type { Move, NodeFailure } from './moves.ts';
 import type { Cluster } from './settings.ts';
 import { copiesWhere, copyAt, type State } from './state.ts';
-import { nodeLetters, siteOf } from './words.ts';
+import { nodeLetters, siteOf } from './describe-run.ts';
 
 type Step = Transition<State, Move>;
 

@@ -10,7 +10,7 @@ import { outageSearch } from './outage.ts';
 import { clusterOf, form, refusal, type Cluster } from './settings.ts';
 import type { State } from './state.ts';
 import { incrementSearch, overwriteSearch } from './two-writes.ts';
-import { sentence } from './words.ts';
+import { sentence } from './describe-run.ts';
 
 export const cassandraModel: DesignModel = {
   id: 'cassandra',

@@ -7,7 +7,7 @@ import { failureEvents } from './events.ts';
 import { nodeFailures, type NodeFailure } from './moves.ts';
 import { quorumsAmong, quorumsFor } from './quorums.ts';
 import type { Cluster } from './settings.ts';
-import { failureSentence, nodeLetters } from './words.ts';
+import { failureSentence, nodeLetters } from './describe-run.ts';
 
 interface Outage {
   readonly down: readonly number[];

@@ -1,6 +1,6 @@
 /** The settings of a Cassandra keyspace, its table and its driver, with the defaults of Cassandra 5.0 and the Java driver. */
 import type { Setting, SettingValues } from '#simulation/design/model.ts';
-import { fixedSetting } from '#simulation/design/settings.ts';
+import { fixedSetting } from '#simulation/design/model-settings.ts';
 import { evenZonesSetting, zoneOfEachServer } from '#simulation/design/zones.ts';
 
 export interface Cluster {

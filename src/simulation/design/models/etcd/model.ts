@@ -7,7 +7,7 @@ import { eventsOf } from './events.ts';
 import { allRetryMoves, allWriteMoves, lastingMoves, worthTrying, type Move } from './moves.ts';
 import { configOf, form, refusal, type Config } from './settings.ts';
 import { firstState, keyOf, workingLeader, type State } from './state.ts';
-import { lossOutcome, sentenceOf, staleOutcome, stopOutcome } from './words.ts';
+import { lossOutcome, sentenceOf, staleOutcome, stopOutcome } from './describe-run.ts';
 
 const faults: readonly FaultKind[] = ['crash', 'powerLoss', 'lostDisk', 'pause', 'cut', 'lostMessage', 'lostZone'];
 

@@ -1,6 +1,6 @@
 /** What can be set in the etcd model. */
 import type { Setting, SettingValues } from '#simulation/design/model.ts';
-import { fixedSetting } from '#simulation/design/settings.ts';
+import { fixedSetting } from '#simulation/design/model-settings.ts';
 import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
 
 export const form: readonly Setting[] = [

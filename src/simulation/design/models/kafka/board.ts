@@ -5,7 +5,7 @@ import { controllerCount, controllersDown } from './controllers.ts';
 import type { Focus } from './moves.ts';
 import type { Config } from './settings.ts';
 import { brokersWhere, type Broker, type State } from './state.ts';
-import { name } from './words.ts';
+import { name } from './describe-run.ts';
 
 const producerRoles = { idle: null, waiting: 'waiting', unsure: 'no response', confirmed: 'got an ack' } as const;
 

@@ -1,5 +1,5 @@
 /** Whether enough of Kafka's controllers are up to elect a leader or change the in-sync set. */
-import type { Controllers } from './placed-controllers.ts';
+import type { Controllers } from './controller-placement.ts';
 import { brokerAt, type State } from './state.ts';
 
 export const controllerCount = ({ onBrokers, elsewhere }: Controllers): number => onBrokers.length + elsewhere.length;

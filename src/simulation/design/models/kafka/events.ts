@@ -17,7 +17,7 @@ import { clientOf, standingOf } from './board.ts';
 import type { Focus, Move } from './moves.ts';
 import type { Config } from './settings.ts';
 import { brokerAt, brokersWhere, type State } from './state.ts';
-import { names } from './words.ts';
+import { names } from './describe-run.ts';
 
 type Step = Transition<State, Move>;
 

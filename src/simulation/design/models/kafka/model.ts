@@ -4,11 +4,11 @@ import { keyByZone } from '#simulation/design/zones.ts';
 import { apply } from './apply.ts';
 import { board } from './board.ts';
 import { eventsOf } from './events.ts';
-import type { Controllers } from './placed-controllers.ts';
+import type { Controllers } from './controller-placement.ts';
 import { allMovesOf, faultOf, movesOf, type Focus, type Move } from './moves.ts';
 import { configOf, consumersConfigOf, form, refusal, type Config } from './settings.ts';
 import { brokerAt, reachesController, type State } from './state.ts';
-import { lossOutcome, readOutcome, sentence, stopOutcome } from './words.ts';
+import { lossOutcome, readOutcome, sentence, stopOutcome } from './describe-run.ts';
 
 type Search = HarmSearch<State, Move>;
 

@@ -1,8 +1,8 @@
 /** The settings of a Kafka cluster, a topic, its producer and its consumer, with the defaults of Kafka 4.1. */
 import type { Setting, SettingValues } from '#simulation/design/model.ts';
-import { fixedSetting } from '#simulation/design/settings.ts';
+import { fixedSetting } from '#simulation/design/model-settings.ts';
 import { evenZonesSetting, zoneOfEachServer } from '#simulation/design/zones.ts';
-import { placedControllers, type Controllers } from './placed-controllers.ts';
+import { placedControllers, type Controllers } from './controller-placement.ts';
 
 export interface Config {
   /** Whether the partition is one of the learner's topic, or that of `__consumer_offsets` which holds a group's position. */

@@ -1,5 +1,5 @@
 import type { Setting } from '#simulation/design/model.ts';
-import { fixedSetting } from '#simulation/design/settings.ts';
+import { fixedSetting } from '#simulation/design/model-settings.ts';
 
 export const outboxSettings: readonly Setting[] = [
   fixedSetting({ id: 'publish', label: 'The event is published' }, 'afterCommit', [

@@ -8,7 +8,7 @@ import { firstCluster, hasDroppedOut, type Cluster } from './state.ts';
 import { afterMove } from './apply.ts';
 import { everyMove, movesOfRead, movesOfStall, movesOfWrite, type Move } from './moves.ts';
 import { configOf, form, type Config } from './settings.ts';
-import { lostWriteOutcome, sentenceOf, staleReadOutcome, stallOutcome } from './words.ts';
+import { lostWriteOutcome, sentenceOf, staleReadOutcome, stallOutcome } from './describe-run.ts';
 
 export const postgresqlModel: DesignModel = {
   id: 'postgresql',

@@ -1,6 +1,6 @@
 /** The settings of PostgreSQL, Patroni and CloudNativePG that the form offers, and the config that the rules read from them. */
 import type { Setting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
-import { fixedSetting } from '#simulation/design/settings.ts';
+import { fixedSetting } from '#simulation/design/model-settings.ts';
 import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
 
 export interface Config {

@@ -1,5 +1,5 @@
 /** What each step of a Redis run draws on the timeline. */
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import {
   ACKNOWLEDGED,
   failureLabels,
@@ -27,7 +27,7 @@ import {
   type Machine,
   type State,
 } from './state.ts';
-import { nameIn } from './words.ts';
+import { nameIn } from './describe-run.ts';
 
 type NodeStep = Transition<State, Extract<Move, { node: number }>>;
 

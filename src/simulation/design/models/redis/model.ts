@@ -16,7 +16,7 @@ import {
 } from './moves.ts';
 import { configOf, form, type Config } from './settings.ts';
 import { firstState, keyOf, masterOf, WITH_WRITE, WITHOUT_WRITE, type Data, type State } from './state.ts';
-import { emptyOutcome, lossOutcome, sentenceOf, staleOutcome, stopOutcome, twoMastersOutcome } from './words.ts';
+import { emptyOutcome, lossOutcome, sentenceOf, staleOutcome, stopOutcome, twoMastersOutcome } from './describe-run.ts';
 
 export const redisModel: DesignModel = {
   id: 'redis',

@@ -1,6 +1,6 @@
 /** What can be set in the Redis model. The names and defaults are those of redis.conf. */
 import type { Setting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
-import { fixedSetting } from '#simulation/design/settings.ts';
+import { fixedSetting } from '#simulation/design/model-settings.ts';
 import { zoneOfEachServer, zonesSetting } from '#simulation/design/zones.ts';
 
 const replicasOf = (settings: SettingValues): number => Number(settings['replicas']);

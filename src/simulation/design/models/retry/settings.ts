@@ -1,5 +1,5 @@
 import type { Setting, SettingValues } from '#simulation/design/model.ts';
-import { fixedSetting } from '#simulation/design/settings.ts';
+import { fixedSetting } from '#simulation/design/model-settings.ts';
 
 const hasKey = ({ key }: SettingValues): boolean => key === 'same';
 

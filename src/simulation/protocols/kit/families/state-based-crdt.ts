@@ -2,7 +2,7 @@
  * Replicas that update their own copy and send the whole copy to the others, which merge it into theirs. Every
  * state-based CRDT here runs on this protocol. The model leaves out deltas, and replicas that join or leave.
  */
-import { counted } from '#base/counted.ts';
+import { counted } from '#base/plural.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';

@@ -1,12 +1,12 @@
 import type { ShownParts } from '#study/assessment/item-rules.ts';
-import type { AnswerTo } from '#study/assessment/kinds.ts';
+import type { AnswerTo } from '#study/assessment/item-kinds.ts';
 import { rightIds } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { plainText } from '#content/text/markup.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { FoldedOptions } from '#view/ui/answers/other-options.tsx';
 import { ChoiceBlank, FilledBlank } from '#view/ui/answers/choice-blank.tsx';
-import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
+import type { AnswerProps, DrawnKind } from '../item-renderer.ts';
 import { drawnOptions, optionReasons, rightTexts } from './one-option.tsx';
 
 type ClozeProps = AnswerProps<ItemOf<'cloze'>>;

@@ -2,7 +2,7 @@ import type { OneChosen } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { HotSpotList, HotSpotRun } from '#view/figures/player/hot-spot-question.tsx';
 import styles from '../item.module.css';
-import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
+import type { AnswerProps, DrawnKind } from '../item-renderer.ts';
 import { arranged, oneOption, optionReasons, rightTexts } from './one-option.tsx';
 
 export const drawnHotSpot: DrawnKind<ItemOf<'hot-spot'>, OneChosen> = {

@@ -1,8 +1,8 @@
-import type { AnswerTo } from '#study/assessment/kinds.ts';
+import type { AnswerTo } from '#study/assessment/item-kinds.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { MatchList } from '#view/ui/answers/match-list.tsx';
-import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
+import type { AnswerProps, DrawnKind } from '../item-renderer.ts';
 
 export const drawnMatching: DrawnKind<ItemOf<'matching'>, AnswerTo<'matching'>> = {
   Answer: Pairs,

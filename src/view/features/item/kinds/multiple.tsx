@@ -1,8 +1,8 @@
-import type { AnswerTo } from '#study/assessment/kinds.ts';
+import type { AnswerTo } from '#study/assessment/item-kinds.ts';
 import { rightIds } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { CheckboxList, toggled } from '#view/ui/answers/checkbox-list.tsx';
-import type { DrawnKind } from '../drawn-kind.ts';
+import type { DrawnKind } from '../item-renderer.ts';
 import { drawnOptions, optionReasons, rightTexts } from './one-option.tsx';
 
 export const drawnMultiple: DrawnKind<ItemOf<'multiple'>, AnswerTo<'multiple'>> = {

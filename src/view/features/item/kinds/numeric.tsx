@@ -1,12 +1,12 @@
-import type { AnswerTo } from '#study/assessment/kinds.ts';
+import type { AnswerTo } from '#study/assessment/item-kinds.ts';
 import { findTrap, numericRules } from '#study/assessment/kinds/numeric.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { withUnit } from '#content/questions/with-unit.ts';
+import { withUnit } from '#content/questions/append-unit.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
 import { NumberField } from '#view/ui/controls/number-field.tsx';
-import { numberTyped } from '#view/ui/controls/number-typed.ts';
-import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
+import { numberTyped } from '#view/ui/controls/number-input.ts';
+import type { AnswerProps, DrawnKind } from '../item-renderer.ts';
 
 export const drawnNumeric: DrawnKind<ItemOf<'numeric'>, AnswerTo<'numeric'>> = {
   Answer: NumericAnswer,

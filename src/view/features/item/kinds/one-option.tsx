@@ -4,8 +4,8 @@ import type { ShownParts } from '#study/assessment/item-rules.ts';
 import type { ItemOf, Option } from '#content/questions/item.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
-import type { AnswerDraft } from '../draft.ts';
-import type { AnswerProps, Reasons } from '../drawn-kind.ts';
+import type { AnswerDraft } from '../answer-draft.ts';
+import type { AnswerProps, Reasons } from '../item-renderer.ts';
 
 export const rightTexts = (options: readonly Option[]): readonly string[] =>
   options.filter(({ isRight }) => isRight).map(({ text }) => text);

@@ -1,7 +1,7 @@
-import type { AnswerTo } from '#study/assessment/kinds.ts';
+import type { AnswerTo } from '#study/assessment/item-kinds.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { OrderList } from '#view/ui/answers/order-list.tsx';
-import type { DrawnKind } from '../drawn-kind.ts';
+import type { DrawnKind } from '../item-renderer.ts';
 import { drawnOptions } from './one-option.tsx';
 
 export const drawnOrdering: DrawnKind<ItemOf<'ordering'>, AnswerTo<'ordering'>> = {

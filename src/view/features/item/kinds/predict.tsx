@@ -1,8 +1,8 @@
 import type { OneChosen } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { RunBeforeAnswer } from '#view/figures/player/run-before-answer.tsx';
+import { RunBeforeAnswer } from '#view/figures/player/prediction-run.tsx';
 import styles from '../item.module.css';
-import type { DrawnKind } from '../drawn-kind.ts';
+import type { DrawnKind } from '../item-renderer.ts';
 import { oneOption, Options, optionReasons, rightTexts } from './one-option.tsx';
 
 export const drawnPredict: DrawnKind<ItemOf<'predict'>, OneChosen> = {

@@ -1,6 +1,6 @@
 import type { OneChosen } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import type { DrawnKind } from '../drawn-kind.ts';
+import type { DrawnKind } from '../item-renderer.ts';
 import { oneOption, Options, optionReasons, rightTexts } from './one-option.tsx';
 
 export const drawnSingle: DrawnKind<ItemOf<'single'>, OneChosen> = {

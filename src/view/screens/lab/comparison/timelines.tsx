@@ -1,12 +1,12 @@
 /** The two runs on one axis of time. The picture is for eyes and fingers, and the same entries are also listed as buttons. */
 import type { VNode } from 'preact';
 import type { Comparison } from '#simulation/lab/comparison/compare.ts';
-import { faultsText, runNames, type Entry } from '#simulation/lab/comparison/comparison-words.ts';
+import { faultsText, runNames, type Entry } from '#simulation/lab/comparison/comparison-text.ts';
 import { topicOf } from '#simulation/lab/comparison/lanes.ts';
-import type { Side } from '#simulation/lab/comparison/parting.ts';
+import type { Side } from '#simulation/lab/comparison/divergence.ts';
 import { firstFaultOf, type Mark, type Stretch, type Timeline } from '#simulation/lab/comparison/timeline.ts';
-import { timeText } from '#simulation/lab/words.ts';
-import { Crown } from '#view/ui/drawing/parts.tsx';
+import { timeText } from '#simulation/lab/lab-text.ts';
+import { Crown } from '#view/ui/drawing/shapes.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { hueOfTerm } from '#content/figures/term-hues.ts';
 import styles from './comparison.module.css';

@@ -2,9 +2,9 @@ import { standingOf } from '#simulation/lab/guides/guide.ts';
 import type { Moment } from '#simulation/lab/moment.ts';
 import { logGridAt, type LogRow } from '#simulation/lab/pictures/log-grid.ts';
 import type { Cell } from '#simulation/simulator/node-summary.ts';
-import { useIsWide } from '#view/ui/layout/use-media.ts';
+import { useIsWide } from '#view/ui/layout/use-media-query.ts';
 import { LogEntry } from '#view/figures/stage/log-entry.tsx';
-import { termHuesAt } from '../term-hues-at.ts';
+import { termHuesAt } from '../moment-term-hues.ts';
 import styles from './pictures.module.css';
 
 /** A row for each server and a column for each index. Below the logs stand the entries that they have lost, struck out. */

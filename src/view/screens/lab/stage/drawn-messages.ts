@@ -2,8 +2,8 @@
 import type { Point } from '#content/figures/drawing.ts';
 import { kindOf, messageLabelOf, type ShownKind } from '#simulation/lab/guides/guide.ts';
 import { flightsAt, type Flight, type Moment } from '#simulation/lab/moment.ts';
-import { boxesOf, type NodeLook } from './node-look.ts';
-import { along, overlap, type StageBox, type Place, type StageRoom } from '#view/figures/stage/places.ts';
+import { boxesOf, type NodeLook } from './node-appearance.ts';
+import { along, overlap, type StageBox, type Place, type StageRoom } from '#view/figures/stage/stage-geometry.ts';
 
 export interface DrawnMessage {
   readonly key: string;

@@ -1,15 +1,15 @@
 /** The cluster as nodes on a ring, each of which is a button. */
 import { useRef } from 'preact/hooks';
 import { Stage } from '#view/figures/stage/stage.tsx';
-import { useStageRoom } from '#view/figures/stage/use-stage-room.ts';
+import { useStageRoom } from '#view/figures/stage/use-stage-size.ts';
 import type { Moment } from '#simulation/lab/moment.ts';
-import { momentText } from '#simulation/lab/words.ts';
+import { momentText } from '#simulation/lab/lab-text.ts';
 import { canvas } from '#view/ui/drawing/canvas.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import type { LabModel } from '../lab-model.ts';
 import styles from './lab-stage.module.css';
-import { Moving } from './moving.tsx';
-import { looksAt, type NodeLook } from './node-look.ts';
+import { Moving } from './animation-layer.tsx';
+import { looksAt, type NodeLook } from './node-appearance.ts';
 import { Islands, wiresAt } from './wires.tsx';
 
 interface LabStageProps {

@@ -5,7 +5,7 @@ import { packetNoun } from '#simulation/simulator/sentence.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import styles from '../lab-screen.module.css';
 import { MessageShape } from './message-shape.tsx';
-import { QuickDialog } from './quick-dialog.tsx';
+import { QuickDialog } from './lightweight-dialog.tsx';
 import css from './lab-stage.module.css';
 
 interface MessagesDialogProps {

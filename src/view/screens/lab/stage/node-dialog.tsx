@@ -1,14 +1,14 @@
 import { useState } from 'preact/hooks';
-import { listed } from '#base/listed.ts';
+import { listed } from '#base/format-list.ts';
 import { roleOf, standingOf, summaryOf } from '#simulation/lab/guides/guide.ts';
 import { linkMove, nodeMoves, splitting, type LabMove } from '#simulation/lab/lab-moves.ts';
 import { countdownAt, type Moment } from '#simulation/lab/moment.ts';
-import { holdingsText, timeText } from '#simulation/lab/words.ts';
+import { holdingsText, timeText } from '#simulation/lab/lab-text.ts';
 import { isCut } from '#simulation/simulator/world.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import form from '../lab-fields.module.css';
 import styles from '../lab-screen.module.css';
-import { QuickDialog } from './quick-dialog.tsx';
+import { QuickDialog } from './lightweight-dialog.tsx';
 
 interface NodeDialogProps {
   readonly moment: Moment;

@@ -1,11 +1,11 @@
 /** Which wires the lab draws, and the islands of nodes that are split from the rest. */
-import { distinctLinks, type Link, type Place, type StageRoom } from '#view/figures/stage/places.ts';
+import { distinctLinks, type Link, type Place, type StageRoom } from '#view/figures/stage/stage-geometry.ts';
 import { islandsOf } from '#simulation/lab/cut-links.ts';
 import { summaryOf } from '#simulation/lab/guides/guide.ts';
 import type { Moment } from '#simulation/lab/moment.ts';
 import { isCut } from '#simulation/simulator/world.ts';
 import styles from './lab-stage.module.css';
-import type { NodeLook } from './node-look.ts';
+import type { NodeLook } from './node-appearance.ts';
 
 interface IslandsProps {
   readonly moment: Moment;

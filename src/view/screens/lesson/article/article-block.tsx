@@ -1,20 +1,20 @@
 import type { VNode } from 'preact';
 import type { Figure } from '#content/figures/figure.ts';
 import { blocksOfLesson, type Lesson } from '#content/lessons/lesson.ts';
-import { predictionOf } from '#content/lessons/minutes.ts';
+import { predictionOf } from '#content/lessons/blocks.ts';
 import { repeatedSteps } from '#content/figures/second-run.ts';
 import type { ScreenBlock } from '#content/lessons/section.ts';
 import { RunFigure } from '#view/figures/player/run-figure.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { LessonModel } from '../lesson-model.ts';
-import type { ReadContent } from '../lesson-places.ts';
+import type { ReadContent } from '../lesson-positions.ts';
 import { recordOf } from '../lesson-state.ts';
 import { missingFigure, TextBlock } from '../text-block.tsx';
 import styles from './article.module.css';
-import { KeysWhileFocused } from './keys-while-focused.tsx';
+import { KeysWhileFocused } from './shortcut-scope.tsx';
 import { loadHashRing, loadModelMap, loadOwnWords } from './load-figures.ts';
-import { Question } from './question.tsx';
+import { Question } from './article-question.tsx';
 
 interface ArticleBlockProps {
   readonly block: ScreenBlock;

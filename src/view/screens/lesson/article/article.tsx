@@ -1,21 +1,21 @@
 /** A prose section as one scrolling page. Its flashcards and its ending are the same as those of any other section. */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
-import { citedOrder } from '#view/features/reading/cited-order.ts';
-import { References } from '#view/features/reading/references.tsx';
+import { counted } from '#base/plural.ts';
+import { citedOrder } from '#view/features/reading/cited-sources.ts';
+import { References } from '#view/features/reading/references-provider.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FootAction } from '#view/ui/layout/study-foot.tsx';
+import { FootAction } from '#view/ui/layout/study-footer.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import { ONE_PAGE_ID } from '../lesson-places.ts';
+import { ONE_PAGE_ID } from '../lesson-positions.ts';
 import styles from '../lesson-screen.module.css';
 import { hasEnded } from '../lesson-state.ts';
 import type { OnePageProps } from '../one-page.tsx';
 import css from './article.module.css';
-import { caseOpening, OpeningCase, OpeningQuestion, Part } from './parts.tsx';
+import { caseOpening, OpeningCase, OpeningQuestion, Part } from './article-parts.tsx';
 import { ReadingProgress } from './reading-progress.tsx';
-import { useReadingPlace } from './use-reading-place.ts';
+import { useReadingPlace } from './use-reading-position.ts';
 
 export function Article(props: OnePageProps): VNode {
   const { content, section, model, bookmarks } = props;

@@ -1,10 +1,10 @@
-import { leftOut } from '#base/left-out.ts';
+import { leftOut } from '#base/excluded-import.ts';
 import { blocksOfLesson } from '#content/lessons/lesson.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { loadAhead } from '#view/ui/layout/deferred.tsx';
 import { loadBookmarkNote } from '../bookmarks.tsx';
-import type { LessonData } from '../lesson-places.ts';
+import type { LessonData } from '../lesson-positions.ts';
 import { loadRecord } from '../text-block.tsx';
 
 export const loadOwnWords = async () => (await import('../own-words.tsx')).OwnWordsQuestion;

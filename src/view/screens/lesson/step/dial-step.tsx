@@ -6,7 +6,7 @@ import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import styles from './dial.module.css';
 import { Dial } from './dial.tsx';
-import { pickingOf } from './picking.tsx';
+import { pickingOf } from './option-picker.tsx';
 import { StepFrame } from './step-frame.tsx';
 import type { ActionWidget, WidgetProps } from './widget.ts';
 

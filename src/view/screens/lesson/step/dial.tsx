@@ -2,7 +2,7 @@ import { useId, useRef } from 'preact/hooks';
 import { KeyHint } from '#view/ui/controls/key-hint.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { withUnits } from '#view/ui/text/with-units.tsx';
+import { withUnits } from '#view/ui/text/unit-breaks.tsx';
 import styles from './dial.module.css';
 
 interface Position {

@@ -1,5 +1,5 @@
 /** The stage needs the simulator, so it is loaded only for a step with moves. */
-import { leftOut } from '#base/left-out.ts';
+import { leftOut } from '#base/excluded-import.ts';
 import type { MadeMoves } from '#content/actions/move.ts';
 import type { AskOf } from '#content/lessons/step.ts';
 import { Deferred, loadAhead } from '#view/ui/layout/deferred.tsx';
@@ -8,7 +8,7 @@ import styles from './step.module.css';
 import type { ActionWidget } from './widget.ts';
 
 const loadStage = import.meta.env.WITHOUT_LAB ? leftOut : async () => (await import('./move-stage.tsx')).MoveStage;
-const loadMoveSetUp = import.meta.env.WITHOUT_LAB ? leftOut : () => import('./move-set-up.ts');
+const loadMoveSetUp = import.meta.env.WITHOUT_LAB ? leftOut : () => import('./prepare-move-step.ts');
 
 export const moveWidget: ActionWidget<AskOf<'move'>, MadeMoves> = {
   View: (props) => {

@@ -3,7 +3,7 @@ import { targetsAsOptions } from '#content/actions/point.ts';
 import type { AskOf, Target } from '#content/lessons/step.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import type { Look } from '#view/figures/pictures/targets.tsx';
-import { type Picking, pickingOf } from './picking.tsx';
+import { type Picking, pickingOf } from './option-picker.tsx';
 import { StepFrame } from './step-frame.tsx';
 import type { ActionWidget, WidgetProps } from './widget.ts';
 

@@ -3,7 +3,7 @@ import type { Picked } from '#content/actions/options.ts';
 import { plainText } from '#content/text/markup.ts';
 import type { AskOf } from '#content/lessons/step.ts';
 import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
-import { FootAction } from '#view/ui/layout/study-foot.tsx';
+import { FootAction } from '#view/ui/layout/study-footer.tsx';
 import { scrollBehavior } from '#view/ui/layout/bring-into-view.ts';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { RunDiagram } from '#view/figures/player/run-diagram.tsx';

@@ -6,7 +6,7 @@ import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
-import { FootAction, StudyFoot } from '#view/ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#view/ui/layout/study-footer.tsx';
 import { usePinnedPicture } from './keep-in-view.ts';
 import styles from './step.module.css';
 import { AnswerVerdict, type Judged, MissVerdict } from './verdicts.tsx';

@@ -6,7 +6,7 @@ import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
 import { openingPicture, statesOfPicture } from '#content/lessons/step-pictures.ts';
 import type { Ask, Step } from '#content/lessons/step.ts';
 import { PictureView, preparePicture } from '#view/figures/pictures/picture-view.tsx';
-import { LONGEST_NAME_CHARACTERS } from '#study/progress/log/limits.ts';
+import { LONGEST_NAME_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import type { LessonModel } from '../lesson-model.ts';
 import { recordOf, type StepRecord } from '../lesson-state.ts';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { emptyDraft } from '#view/features/item/draft.ts';
+import { emptyDraft } from '#view/features/item/answer-draft.ts';
 import { drawnNumeric } from '#view/features/item/kinds/numeric.tsx';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 

@@ -1,0 +1,173 @@
+/** Puts what puzzles and steps quote from a game into the present words. A quote that means nothing stays for the check. */
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import type { Puzzle, Repair, RepairChoice, Round } from '#content/puzzles/puzzle.ts';
+import { repairedSystem, repairsOf } from '#content/puzzles/repair.ts';
+import type { AskOf } from '#content/lessons/step.ts';
+import { quotableEvidence } from '#view/figures/play/final-board.ts';
+import { phrasesOn } from '#view/figures/play/marks.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import type { Move } from '#simulation/simulator/move.ts';
+import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
+import { scriptLine } from '#simulation/simulator/script-line.ts';
+import type { World } from '#simulation/simulator/world.ts';
+import { gameFor } from '../loaded-protocols.ts';
+import { presentCondition, presentGaps, presentMoveNames, presentSystem } from './conditions.ts';
+import { phrasesMeant, presentName, presentPieces, type Quoted } from './quotes.ts';
+
+/** A move, and the state in which it is made. */
+interface Turn {
+  readonly state: unknown;
+  readonly move: unknown;
+}
+
+export function presentPuzzle(puzzle: Puzzle): Puzzle {
+  const { rounds, repair, hides } = puzzle;
+  const systems = [...rounds, ...(repair ? [repair] : [])].map(({ system }) => system);
+  return {
+    ...puzzle,
+    ...(hides && { hides: presentFacts(systems, hides) }),
+    rounds: rounds.map(presentRound),
+    ...(repair && { repair: withPresentMarks(repairWithPresentNames(repair)) }),
+  };
+}
+
+export const presentRound = (round: Round): Round => withPresentPositions(withPresentNames(round));
+
+export function presentMoveAsk(ask: AskOf<'move'>): AskOf<'move'> {
+  const { start, goal, shows, hides } = ask;
+  const system = presentSystem(ask.system, ask.system);
+  const game = gameFor(system);
+  return {
+    ...ask,
+    system,
+    goal: presentCondition(system, goal),
+    ...(start && game.ok && { start: presentSentences(system, game.value, start) }),
+    ...(shows && { shows: presentFacts([system], shows) }),
+    ...(hides && { hides: presentFacts([system], hides) }),
+  };
+}
+
+const presentFacts = (systems: readonly Quoted[], names: readonly string[]): string[] => [
+  ...new Set(names.flatMap((name) => systems.map((system) => presentName(system, 'fact', name)))),
+];
+
+function withPresentNames(round: Round): Round {
+  const { system, goal, parts, traps, refusals } = round;
+  return {
+    ...round,
+    system: presentSystem(system, system),
+    goal: presentCondition(system, goal),
+    parts: parts.map(({ text, when }) => ({ text: presentGaps(system, text), when: presentCondition(system, when) })),
+    traps: traps.map((trap) => ({
+      ...trap,
+      ...(trap.moves && { moves: presentMoveNames(system, trap.moves) }),
+      ...(trap.without && { without: presentCondition(system, trap.without) }),
+    })),
+    ...(refusals && {
+      refusals: refusals.map((refusal) => ({
+        ...refusal,
+        ...(refusal.moves && { moves: presentMoveNames(system, refusal.moves) }),
+        ...(refusal.when && { when: presentCondition(system, refusal.when) }),
+      })),
+    }),
+  };
+}
+
+/** The quotes of the moves that a round makes, and of the board on which they end. */
+function withPresentPositions(written: Round): Round {
+  const { system, start, nearMiss, why, marks, causes, evidence, truth } = written;
+  const loaded = gameFor(system);
+  if (!loaded.ok) return written;
+  const game = loaded.value;
+  const sentences = presentSentences(system, game, [...(start ?? []), ...(nearMiss ?? [])]);
+  const round = {
+    ...written,
+    ...(start && { start: sentences.slice(0, start.length) }),
+    ...(nearMiss && { nearMiss: sentences.slice(-nearMiss.length) }),
+  };
+  const { replay } = replayAll(game.system, truth?.kind === 'possible' ? truth.path : nearMissOf(game, round));
+  const turns = replay.moves.map((move, index) => ({ state: replay.states[index], move }));
+  const marked = (quotes: readonly string[]) => presentMarks(system, game, lastState(replay), quotes);
+  return {
+    ...round,
+    ...(why && {
+      why: why.flatMap((entry) => {
+        const meant = new Set(
+          turnsMeant(system, game, entry.of, turns).map(({ state, move }) => game.say(state, move)),
+        );
+        return meant.size === 0 ? [entry] : [...meant].map((of) => ({ ...entry, of }));
+      }),
+    }),
+    ...(marks && { marks: marked(marks) }),
+    ...(causes && { causes: marked(causes) }),
+    // Each piece draws one message, the latest that says it.
+    ...(evidence && {
+      evidence: evidence.map(
+        (quote) => presentPieces(system, 'evidence', quote, quotableEvidence(game, replay).toReversed())[0] ?? quote,
+      ),
+    }),
+  };
+}
+
+const presentMarks = (system: Quoted, game: Game, state: unknown, quotes: readonly string[]): string[] =>
+  quotes.flatMap((quote) => presentPieces(system, 'mark', quote, game.board(state).nodes.flatMap(phrasesOn)));
+
+/** For moves that are made one after the other, from the very first on. */
+function presentSentences(system: Quoted, game: Game, quotes: readonly string[]): string[] {
+  const sentences: string[] = [];
+  let state = game.system.init();
+  for (const quote of quotes) {
+    const before = state;
+    const possible = game.system.moves(before).map((move) => ({ state: before, move }));
+    const [turn] = turnsMeant(system, game, quote, possible);
+    if (!turn) break;
+    sentences.push(game.say(before, turn.move));
+    state = game.system.apply(before, turn.move);
+  }
+  return [...sentences, ...quotes.slice(sentences.length)];
+}
+
+/** In the first release, the sentence of a move in a cluster was its line in a script. */
+function turnsMeant(system: Quoted, game: Game, quote: string, turns: readonly Turn[]): readonly Turn[] {
+  const among = (kind: 'sentence' | 'line', wordsOf: (turn: Turn) => string): readonly Turn[] => {
+    const meant = phrasesMeant(system, kind, quote, turns.map(wordsOf));
+    return turns.filter((turn) => meant.includes(wordsOf(turn)));
+  };
+  const said = among('sentence', ({ state, move }) => game.say(state, move));
+  const { picture } = game;
+  if (said.length > 0 || picture.kind !== 'worlds') return said;
+  return among('line', ({ state, move }) =>
+    scriptLine(picture.config, state as World<AnyProtocol>, move as Move<AnyProtocol>),
+  );
+}
+
+function repairWithPresentNames(repair: Repair): Repair {
+  const { system, harm, good, choices, kit } = repair;
+  const withPresentChange = <Change extends Pick<RepairChoice, 'system'>>(change: Change): Change => {
+    const { protocol = system.protocol, names = system.names } = change.system;
+    return { ...change, system: presentSystem({ protocol, names }, change.system) };
+  };
+  return {
+    ...repair,
+    system: presentSystem<PuzzleSystem>(system, system),
+    harm: { ...harm, when: presentCondition(system, harm.when) },
+    good: { ...good, when: presentCondition(system, good.when) },
+    ...(choices && { choices: choices.map(withPresentChange) }),
+    ...(kit && { kit: { ...kit, switches: kit.switches.map(withPresentChange) } }),
+  };
+}
+
+/** The marks of a repair are drawn at the end of every run that does the harm. */
+function withPresentMarks(repair: Repair): Repair {
+  const { marks } = repair;
+  if (!marks) return repair;
+  const present = repairsOf(repair).flatMap((choice) => {
+    const system = repairedSystem(repair, choice);
+    const game = gameFor(system);
+    if (!game.ok || choice.truth?.kind !== 'possible') return [];
+    return presentMarks(system, game.value, lastState(replayAll(game.value.system, choice.truth.path).replay), marks);
+  });
+  return present.length === 0 ? repair : { ...repair, marks: [...new Set(present)] };
+}

@@ -1,0 +1,39 @@
+/** What one sync knows about images, which its downloads and its uploads both bring up to date. */
+import { failed, type Result } from '#base/result.ts';
+import { idsIn, type ImageReport, type KnownFile, onDevice, type SyncError, type SyncParts } from './sync-types.ts';
+
+export interface ImageSync {
+  readonly parts: SyncParts;
+  readonly mostBundles: number;
+  readonly onTransfer: (fraction: number, soFar: ImageReport) => void;
+  /** The bytes of each image on this device, by its id. */
+  readonly sizes: Map<string, number>;
+  /** The bundles of the storage that this device has read or written, by name. */
+  readonly bundles: Map<string, KnownFile>;
+  /** The size of the smallest bundle that the storage has refused as too large, or infinity. */
+  refusedBytes: number;
+  /** Whether a recent sync has had a bundle refused too. */
+  readonly wasRefused: boolean;
+  readonly nowMs: number;
+  transfers: number;
+  readonly report: { -readonly [Field in keyof ImageReport]: ImageReport[Field] };
+}
+
+export const imagesInStorage = ({ bundles }: ImageSync): ReadonlySet<string> =>
+  new Set([...bundles.values()].flatMap(idsIn));
+
+/** Returns false if this sync has transferred its share of bundles, so that the rest waits for the next one. */
+export function beginTransfer(state: ImageSync): boolean {
+  if (state.transfers >= state.mostBundles) {
+    state.report.hasMore = true;
+    return false;
+  }
+  state.onTransfer(state.transfers++ / state.mostBundles, { ...state.report, hasMore: true });
+  return true;
+}
+
+export async function noteBundle(state: ImageSync, bundle: KnownFile): Promise<Result<void, SyncError>> {
+  state.bundles.set(bundle.name, bundle);
+  const noted = await state.parts.knownBundles.change([bundle]);
+  return noted.ok ? noted : failed(onDevice(noted.error));
+}

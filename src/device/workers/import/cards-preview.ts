@@ -1,0 +1,116 @@
+/** Works out what importing the cards of a source would do, with the learner's choices. It writes nothing. */
+import { failed, ok, type Result } from '#base/result.ts';
+import type { FileCard } from '#study/card-files/file-card.ts';
+import { MOST_CARDS, type Pause } from '#study/card-files/limits.ts';
+import type { Remark } from '#study/card-files/import-warning.ts';
+import type { Row } from '#study/card-files/source-rows.ts';
+import { EDITED_TAG } from '#study/card-files/anki-text-export.ts';
+import type { LogReader } from '#device/storage/log-reader.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
+import type { PackageDeck } from '#device/workers/package/read-package.ts';
+import { type ImportPlan, type ImportStamp, planImport } from './plan-import.ts';
+import { changesSides } from './planned-changes.ts';
+import type { TextCards } from './text-cards.ts';
+
+export interface PlanChoices {
+  /** Whether to import the cards that the course has too. */
+  readonly copiesCourse?: boolean;
+  /** Whether rows without an answer come along, put away. */
+  readonly takesUnanswered?: boolean;
+  readonly continues?: ImportStamp['continues'];
+  readonly updates?: ImportStamp['updates'];
+}
+
+export interface Planning extends Omit<ImportStamp, 'declaredName' | 'continues' | 'updates'> {
+  readonly choices: PlanChoices;
+  /** The ids of the course's cards. */
+  readonly courseCards: readonly string[];
+}
+
+interface SourceCards extends TextCards {
+  readonly decks?: readonly PackageDeck[];
+  /** Whether the chosen decks have too many cards, so that none was read. */
+  readonly isTooMany?: boolean;
+}
+
+export interface CardsPreview extends Omit<SourceCards, 'cards' | 'declaredName'> {
+  /** The first of the cards that the import adds or changes without a question, and whether there are more. */
+  readonly firstCards: readonly FileCard[];
+  readonly hasMoreCards: boolean;
+  readonly hasCourseCards: boolean;
+  /** How many rows have no answer, whether they come along or not. */
+  readonly unanswered: number;
+  readonly plan: ImportPlan;
+}
+
+export type Previewed<ReadingError> = Result<CardsPreview, ReadingError | StorageError | 'tooMany'>;
+
+const FIRST_CARDS = 3;
+
+/** The part of the time that reading takes, as opposed to planning. */
+const READING = 0.7;
+
+export async function previewCards<ReadingError>(
+  readSource: (pause: Pause) => Promise<Result<SourceCards, ReadingError>>,
+  planning: Planning,
+  log: LogReader,
+  pause: Pause,
+): Promise<Previewed<ReadingError>> {
+  const found = await readSource((fraction) => pause(READING * fraction));
+  if (!found.ok) return found;
+  const { cards: answered, remarks: allRemarks, declaredName, ...about } = found.value;
+  const { copiesCourse, takesUnanswered, continues, updates } = planning.choices;
+  const unanswered = allRemarks.flatMap(({ row, card }) =>
+    card ? { ...card, row, text: { ...card.text, isReversed: false }, schedules: [] } : [],
+  );
+  // They come last, so that a card with the same question keeps its key.
+  const cards = takesUnanswered ? [...answered, ...unanswered] : answered;
+  if (cards.length > MOST_CARDS) return failed('tooMany');
+
+  const courseGuids = new Set(planning.courseCards.map((id) => `quorum-${id}`));
+  const ofCourse = cards.filter((card) => courseGuids.has(card.identity) && !card.text.tags.includes(EDITED_TAG));
+  const leftOut = new Map<Row, Remark['kind']>(copiesCourse ? [] : ofCourse.map(({ row }) => [row, 'ofCourse']));
+  const lacking = new Set(allRemarks.filter(({ kind }) => kind === 'media').map(({ row }) => row));
+  const incoming = cards
+    .filter(({ row }) => !leftOut.has(row))
+    .map((card) => (lacking.has(card.row) ? { ...card, lacksPictures: true } : card));
+  const whilePlanning: Pause = (fraction) => pause(READING + (1 - READING) * fraction);
+  const plan = await planImport(log, incoming, { ...planning, declaredName, continues, updates }, whilePlanning);
+  if (!plan.ok) return plan;
+  for (const kind of ['repeated', 'tooLong', 'known'] as const) {
+    for (const { row } of plan.value[kind].flatMap((index) => incoming[index] ?? [])) leftOut.set(row, kind);
+  }
+
+  // A note can give several texts, and its remarks count as long as one of them comes along.
+  const planned = new Map(plan.value.texts.map((text) => [incoming[text.index]?.row, text]));
+  const isOnDevice = ({ row, kind, media = [] }: Remark): boolean =>
+    kind === 'media' && (planned.get(row)?.keptPictures ?? 0) >= media.length;
+  const isTrue = (remark: Remark): boolean =>
+    !(takesUnanswered && remark.card) && (planned.has(remark.row) || !leftOut.has(remark.row)) && !isOnDevice(remark);
+  const remarks = [
+    ...[...allRemarks, ...webPicturesOf(answered)].filter(isTrue),
+    ...Array.from(leftOut, ([row, kind]) => ({ row, kind })),
+  ].sort(({ row: one }, { row: other }) => {
+    if (one.file === other.file) return one.number - other.number;
+    return (one.file ?? '') < (other.file ?? '') ? -1 : 1;
+  });
+  // A row that changes nothing is not shown, because the learner's card may well say something else.
+  const changed = plan.value.texts.filter(
+    (text) => text.outcome.edit && !text.conflict && !text.pair?.rewording && !changesSides(text),
+  );
+  return ok({
+    ...about,
+    firstCards: changed.slice(0, FIRST_CARDS).flatMap(({ index }) => incoming[index] ?? []),
+    hasMoreCards: changed.length > FIRST_CARDS,
+    remarks,
+    hasCourseCards: ofCourse.length > 0,
+    unanswered: unanswered.length,
+    plan: plan.value,
+  });
+}
+
+/** A picture that is only an address is never fetched, whichever kind of file names it. */
+const webPicturesOf = (cards: readonly FileCard[]): readonly Remark[] =>
+  cards
+    .filter(({ text }) => text.markup !== '' && /!\[[^[\]]*\]\(<?https?:/i.test(`${text.prompt} ${text.answer}`))
+    .map(({ row }) => ({ row, kind: 'webPicture' }));

@@ -1,0 +1,99 @@
+/** The steps and the outcomes of an etcd run as sentences. */
+import { listed } from '#base/format-list.ts';
+import { zoneName } from '#simulation/design/zones.ts';
+import type { Fault, Move } from './moves.ts';
+import { committers, memberName, votersThat, hasWrite } from './state.ts';
+import type { Config } from './settings.ts';
+import type { Member, State } from './state.ts';
+
+export function sentenceOf(config: Config, { kind, node }: Move, state: State): string {
+  const name = memberName(node);
+  const member = state.members[node] as Member;
+  const holders = (): string => listed(committers(config, state, node).map(memberName));
+  switch (kind) {
+    case 'put':
+      return `The client sets x to 2, and ${name} acknowledges the write once it’s stored on ${holders()}`;
+    case 'commit':
+      return `The client adds 1 to x, and ${name} commits the change once it’s stored on ${holders()}`;
+    case 'answer':
+      return `${name} acknowledges the write`;
+    case 'repeat':
+      return config.retry === 'plain'
+        ? `After a timeout, the client reads x from ${name} and adds 1 again`
+        : `After a timeout, the client sends the same transaction to ${name}`;
+    case 'read':
+      return `A client reads x from ${node < config.voters ? '' : 'the learner '}${name} and gets the stale value, 1`;
+    case 'elect':
+      if (state.client === 'idle') return `${name} is elected leader`;
+      return `${name} is elected leader ${hasWrite(member) ? 'and replicates the write' : 'without the write'}`;
+    case 'return':
+      return returnSentence(name, member);
+    case 'abandon':
+      return 'The majority is permanently lost, so the operator gives up on the old cluster';
+    case 'restore':
+      return 'The operator restores a new cluster from the last snapshot';
+    case 'force':
+      return `The operator restarts ${name} with --force-new-cluster`;
+    default:
+      return faultSentence(config, state, kind, node);
+  }
+}
+
+function returnSentence(name: string, member: Member): string {
+  const { status, isLeader } = member;
+  if (status === 'wiped') return `${name} is restarted as the same member, with an empty data directory`;
+  if (status === 'down') return hasWrite(member) ? `${name} restarts` : `${name} restarts without the write`;
+  if (status === 'cut') return `The other members can reach ${name} again`;
+  if (isLeader && !hasWrite(member)) return `${name} wakes up and still thinks it’s the leader`;
+  return `${name} wakes up`;
+}
+
+function faultSentence(config: Config, state: State, fault: Fault, node: number): string {
+  const name = memberName(node);
+  const member = state.members[node] as Member;
+  const subject = member.isLeader ? `The leader ${name}` : name;
+  const early = state.client === 'waiting' ? ' before responding' : '';
+  switch (fault) {
+    case 'crash':
+      return `${subject} crashes${early}`;
+    case 'powerLoss':
+      if (!config.hasFsync && hasWrite(member)) return `${subject} loses power, and with it the unflushed write`;
+      return `${subject} loses power${early}`;
+    case 'blackout':
+      return `${zoneName(node)} loses power, and its members lose the unflushed write`;
+    case 'lostDisk':
+      return `${subject} loses its disk${early}`;
+    case 'pause':
+      return `${subject} freezes${early}`;
+    case 'cut':
+      return `${subject} is cut off from the other members${early}`;
+    case 'lostMessage':
+      return `${name}’s response is lost`;
+    case 'lostZone':
+      return `${zoneName(node)} is lost with all its members`;
+  }
+}
+
+export function lossOutcome({ rebuilt }: State): string {
+  const lost = 'The write was acknowledged, but the cluster no longer has it.';
+  if (rebuilt === 'restore') return `${lost} A restore discards everything written after the snapshot.`;
+  if (rebuilt === 'force') return `${lost} Forcing a new cluster keeps only what this one member knew to be committed.`;
+  return `${lost} Raft relies on members remembering what they’ve stored, but here a member voted after losing data.`;
+}
+
+export function staleOutcome(config: Config, state: State): string {
+  const node = state.staleAt ?? 0;
+  const { isLeader, term } = state.members[node] as Member;
+  const name = memberName(node);
+  if (isLeader && term === state.term) return `The read is stale only because the write is lost. ${lossOutcome(state)}`;
+  const why = isLeader ? `${name} has been replaced as the leader` : `${name} hasn’t applied the write yet`;
+  return `The read missed an acknowledged write. ${why}, and a serializable read doesn’t check with any other member.`;
+}
+
+export function stopOutcome(config: Config, state: State): string {
+  const left = votersThat(config, state, ({ status }) => status === 'up').length;
+  const learner =
+    config.zones.length > config.voters ? ' The learner can’t vote, and promoting it requires a majority.' : '';
+  if (config.voters === 1) return `The only voting member is unavailable, so nothing can be written.${learner}`;
+  return `A write needs ${config.majority} of the ${config.voters} voting members, but clients can reach ${left === 0 ? 'none' : `only ${left}`}.${learner}`;
+}

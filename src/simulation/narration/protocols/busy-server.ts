@@ -1,0 +1,28 @@
+import { counted } from '#base/plural.ts';
+import type { BusyServer } from '#simulation/protocols/busy-server/protocol.ts';
+import { recurring, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+
+export const busyServerWords: ProtocolWords<BusyServer> = {
+  message: ({ name, names, sender, mail, was, response }, { kind, attempt }) => {
+    if (kind === 'answer') {
+      return response
+        ? `${name} is served, because the reply to try ${attempt} arrived in time`
+        : `${name} ignores ${mail}, because it arrived too late`;
+    }
+    const { working } = was.volatile;
+    return working
+      ? `${name} queues ${sender}’s try ${attempt}, because it’s still busy with ${names[working.customer]}`
+      : `${name} starts on ${sender}’s try ${attempt} immediately, because it’s idle`;
+  },
+  timer: ({ name, names, was, is, response }, timer) => {
+    const { calling, working, queue } = is.volatile;
+    if (timer === 'patience') {
+      if (response) return `${name} gives up, because every attempt timed out`;
+      return calling && recurring(`${name} sends try ${calling.attempt}, because no reply arrived in time`);
+    }
+    const skipped = was.volatile.queue.length - queue.length - (working ? 1 : 0);
+    const skips = skipped > 0 ? `, skips ${counted(skipped, 'expired request')},` : '';
+    const next = working ? `starts on ${names[working.customer]}’s try ${working.attempt}` : 'has nothing left to do';
+    return `${name} replies to ${names[was.volatile.working?.customer ?? 0]}${skips} and ${next}`;
+  },
+};

@@ -1,0 +1,58 @@
+import type { EtcdLease } from '#simulation/protocols/etcd-lease/protocol.ts';
+import {
+  ignores,
+  ignoresLateAnswer,
+  recurring,
+  routine,
+  type ProtocolWords,
+} from '#simulation/narration/move-narration.ts';
+
+export const etcdLeaseWords: ProtocolWords<EtcdLease> = {
+  message: (step, message) => {
+    const { name, names, from, sender, was, is, response, broken } = step;
+    const { lock, results } = was.durable;
+    switch (message.kind) {
+      case 'lock':
+        if (!lock) {
+          return `${name} gives the lock to ${sender} at revision ${is.durable.revision}, because nobody holds it`;
+        }
+        return routine(
+          lock.owner === from
+            ? `${name} confirms the lock again, because ${sender} already holds it`
+            : `${name} makes ${sender} wait, because ${names[lock.owner]} holds the lock`,
+        );
+      case 'keep-alive':
+        return lock?.revision === message.revision
+          ? routine(`${name} renews ${sender}’s lease, because the keep-alive arrived in time`)
+          : ignores(step, 'that lock is gone');
+      case 'write':
+        if (results.includes(message.revision)) {
+          return routine(`${name} just acknowledges ${sender}’s result, because it’s already stored`);
+        }
+        if (is.durable.results === results) {
+          return recurring(
+            `${name} rejects ${sender}’s result, because the lock is no longer at revision ${message.revision}`,
+          );
+        }
+        if (broken !== undefined) {
+          return `${name} stores ${sender}’s result, because the write doesn’t check who holds the lock`;
+        }
+        return `${name} stores ${sender}’s result and frees the lock, because the lock is still at revision ${message.revision}`;
+      case 'locked':
+        return is.volatile === was.volatile
+          ? ignoresLateAnswer(step)
+          : `${name} starts work, because ${sender} granted it the lock at revision ${message.revision}`;
+      case 'wrote':
+        if (response === undefined) return ignoresLateAnswer(step);
+        return message.succeeded
+          ? `${name} is done, because ${sender} has stored its result`
+          : `${name} learns it has lost the lock, because ${sender} rejected its result`;
+    }
+  },
+  timer: ({ name, names, was }, timer) => {
+    const { lock } = was.durable;
+    return timer === 'ttl' && lock
+      ? `${name} deletes ${names[lock.owner]}’s lock without telling it, because its lease has expired`
+      : null;
+  },
+};

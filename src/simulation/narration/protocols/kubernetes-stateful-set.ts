@@ -1,0 +1,66 @@
+import type { StatefulSet } from '#simulation/protocols/kubernetes-stateful-set/protocol.ts';
+import {
+  ignores,
+  ignoresLateAnswer,
+  routine,
+  type NodeMove,
+  type ProtocolWords,
+} from '#simulation/narration/move-narration.ts';
+
+export const statefulSetWords: ProtocolWords<StatefulSet> = {
+  message: (step, message) => {
+    const { name, from, sender, was, is } = step;
+    const { db0 } = is.durable;
+    if (message.kind === 'stopped') {
+      return db0 === was.durable.db0
+        ? ignoresLateAnswer(step)
+        : `${name} ${creates(step)}, because ${sender} confirms that the old pod has stopped`;
+    }
+    if (message.kind === 'heartbeat') {
+      if (db0?.node !== from) {
+        return routine(`${name} tells ${sender} not to run a pod, because db-0 isn’t assigned to it`);
+      }
+      if (db0 !== was.durable.db0) {
+        return `${name} assigns db-0 #${db0.uid} to ${sender}, because it can reach that node again`;
+      }
+      return routine(
+        db0.isDeleting
+          ? `${name} tells ${sender} to stop db-0 #${db0.uid}, because the pod is marked for deletion`
+          : `${name} tells ${sender} to run db-0 #${db0.uid}, because the pod is assigned to that node`,
+      );
+    }
+    if (is.volatile === was.volatile) return ignores(step, 'that order is stale');
+    const ran = was.volatile.runs;
+    const runs = is.volatile.runs;
+    if (runs === ran) {
+      return routine(
+        `${name} ${runs === null ? 'stays idle' : `keeps running db-0 #${runs}`}, because ${sender} requests no change`,
+      );
+    }
+    return `${name} ${runs === null ? `stops db-0 #${ran}` : `starts db-0 #${runs}`}, because ${sender} tells it to`;
+  },
+  timer: (step, timer) => {
+    const { sentence, was, is } = step;
+    if (timer === 'heartbeat') return null;
+    return is.durable.db0 === was.durable.db0
+      ? `${sentence}, because no heartbeat arrived in time`
+      : `${sentence}, so it marks db-0 for deletion, but won’t start a new pod until the old one stops`;
+  },
+  request: (step) => {
+    const { name, names, sentence, was, is } = step;
+    const { db0 } = is.durable;
+    if (!db0) return null;
+    return db0.uid === was.durable.db0?.uid
+      ? `${sentence}, but ${name} waits until ${names[db0.node ?? 0]} confirms that the pod has stopped`
+      : `${sentence}, so ${name} ${creates(step)} without waiting for anyone`;
+  },
+};
+
+function creates({
+  names,
+  is: {
+    durable: { db0 },
+  },
+}: NodeMove<StatefulSet>): string {
+  return `creates db-0 #${db0?.uid}${db0?.node == null ? '' : ` for ${names[db0.node]}`}`;
+}

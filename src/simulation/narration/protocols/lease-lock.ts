@@ -1,0 +1,62 @@
+import type { LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
+import {
+  ignores,
+  ignoresLateAnswer,
+  recurring,
+  routine,
+  type NodeMove,
+  type ProtocolWords,
+  type Telling,
+} from '#simulation/narration/move-narration.ts';
+
+export const leaseLockWords: ProtocolWords<LeaseLock> = {
+  message: (step, message) => {
+    const { name, sender, was, is, response } = step;
+    switch (message.kind) {
+      case 'Acquire':
+        return askedForLock(step);
+      case 'Release':
+        return was.durable.lease !== null && is.durable.lease === null
+          ? `${name} frees the lock, because ${sender} has released it`
+          : ignores(step, 'that lease has already ended');
+      case 'Write':
+        return askedToWrite(step, message.value, message.token);
+      case 'Granted':
+        if (is.volatile === was.volatile) return ignoresLateAnswer(step);
+        return is.clock < is.volatile.ends
+          ? `${name} believes it holds the lock until its clock shows ${is.volatile.ends}, because it got the lease with token ${message.token}`
+          : `${name} can’t use the lease with token ${message.token}, because its own clock says the lease has expired`;
+      default:
+        if (response === undefined) return ignoresLateAnswer(step);
+        return `${name} releases the lock, because ${sender} ${response === 'written' ? 'accepted' : 'rejected'} its write`;
+    }
+  },
+  timer: ({ name, was, is }, timer) => {
+    if (timer !== 'check') return null;
+    return is.volatile.phase === 'writing'
+      ? `${name} decides to write, because its clock shows ${is.clock} and its lease lasts until ${was.volatile.ends}`
+      : `${name} asks for the lock again, because its clock shows its lease has expired`;
+  },
+};
+
+function askedForLock({ name, names, sender, was, is, sent }: NodeMove<LeaseLock>): Telling {
+  const { lease, token } = was.durable;
+  if (lease && sent.length === 0) {
+    return routine(`${name} makes ${sender} wait, because ${names[lease.client]}’s lease lasts until ${lease.ends}`);
+  }
+  if (is.durable.token === token) return routine(`${name} extends ${sender}’s lease, because it’s a duplicate request`);
+  const reason = lease ? `by its clock ${names[lease.client]}’s lease has expired` : 'the lock is free';
+  return `${name} grants the lock to ${sender} with token ${is.durable.token}, because ${reason}`;
+}
+
+function askedToWrite(step: NodeMove<LeaseLock>, value: string, token: number): Telling {
+  const { name, sender, was, sent, broken, options } = step;
+  const write = `${sender}’s write of ${value} with token ${token}`;
+  const { highest } = was.durable;
+  if (sent[0]?.kind === 'Refused') return recurring(`${name} rejects ${write}, because it has seen a higher token`);
+  if (broken === 'noFencingToken' || options['comparesTokens'] === false) {
+    return recurring(`${name} accepts ${sender}’s write of ${value}, because it doesn’t check who holds the lock`);
+  }
+  const reason = token < highest ? `it has forgotten token ${highest}` : 'it hasn’t seen a higher token';
+  return recurring(`${name} accepts ${write}, because ${reason}`);
+}

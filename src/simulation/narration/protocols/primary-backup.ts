@@ -1,0 +1,80 @@
+import { listed } from '#base/format-list.ts';
+import type { LoggedWrite, PrimaryBackup } from '#simulation/protocols/primary-backup/messages.ts';
+import {
+  ignores,
+  ignoresLateAnswer,
+  recurring,
+  routine,
+  type NodeMove,
+  type ProtocolWords,
+  type Telling,
+} from '#simulation/narration/move-narration.ts';
+
+export const primaryBackupWords: ProtocolWords<PrimaryBackup> = {
+  message: (step, message) => {
+    const { name, sender, was, is, sent } = step;
+    const isAcknowledged = sent.some(({ kind }) => kind === 'written');
+    switch (message.kind) {
+      case 'write':
+        if (!was.durable.isPrimary) return ignores(step, 'it isn’t the primary');
+        if (is.durable.log === was.durable.log) {
+          return routine(`${name} doesn’t store ${message.value} again, because it’s already in its log`);
+        }
+        return isAcknowledged
+          ? `${name} stores ${message.value} and acknowledges it, because it doesn’t wait for backups`
+          : `${name} stores ${message.value} but doesn’t acknowledge it yet, because no backup has it`;
+      case 'written':
+        return step.response
+          ? `${name} counts ${was.volatile.open?.value} as written, because ${sender} acknowledges it`
+          : ignoresLateAnswer(step);
+      case 'replicate':
+        return sent.length === 0
+          ? ignores(step, `it’s already in epoch ${epochOf(step)}`)
+          : follows(step, message.epoch);
+      case 'replicated':
+        if (isAcknowledged) return `${name} acknowledges the write, because with ${sender}, enough replicas have it`;
+        if (!was.durable.isPrimary || message.epoch !== was.durable.epoch) {
+          return ignores(step, `it no longer leads epoch ${message.epoch}`);
+        }
+        return routine(
+          `${name} notes ${sender}’s ack and ${is.volatile.unanswered.length > 0 ? 'keeps waiting, because it needs more acks' : 'does nothing else, because no reply is due'}`,
+        );
+      case 'propose':
+        return sent.length === 0
+          ? ignores(step, `it’s already in epoch ${epochOf(step)}`)
+          : `${name} promises to follow ${sender} and sends its log, because epoch ${message.epoch} is the newest it knows`;
+      case 'promise':
+        if (was.volatile.shown === null || message.epoch !== epochOf(step)) return ignoresLateAnswer(step);
+        return is.durable.isPrimary
+          ? `${name} becomes the primary with ${logText(is.durable.log)}, because a majority has promised to follow it`
+          : routine(`${name} keeps waiting, because no majority has promised to follow it yet`);
+    }
+  },
+  timer: ({ name, is }, timer) => {
+    if (timer !== 'promote') return null;
+    return is.volatile.shown === null
+      ? `${name} makes itself the primary of epoch ${is.durable.epoch} with ${logText(is.durable.log)}, because it needs nobody’s consent`
+      : recurring(`${name} asks the others to follow it, because a new primary needs a majority`);
+  },
+};
+
+const epochOf = ({ was }: NodeMove<PrimaryBackup>): number => was.volatile.promised ?? was.durable.epoch;
+const values = (log: readonly LoggedWrite[]): string =>
+  log.length > 3 ? `${log.length} entries` : listed(log.map(({ value }) => value));
+const logText = (log: readonly LoggedWrite[]): string =>
+  log.length === 0 ? 'an empty log' : `${values(log)} in its log`;
+const without = (log: readonly LoggedWrite[], other: readonly LoggedWrite[]): readonly LoggedWrite[] =>
+  log.filter(({ operation }) => !other.some((entry) => entry.operation === operation));
+
+/** A replica has accepted the log of a primary. */
+function follows({ name, sender, was, is }: NodeMove<PrimaryBackup>, epoch: number): Telling {
+  const lost = without(was.durable.log, is.durable.log);
+  const gained = without(is.durable.log, was.durable.log);
+  const effects = [
+    ...(was.durable.isPrimary ? ['steps down'] : []),
+    ...(lost.length > 0 ? [`loses ${values(lost)}`] : []),
+    ...(gained.length > 0 ? [`stores ${values(gained)}`] : []),
+  ];
+  if (effects.length === 0) return routine(`${name} just acknowledges ${sender}’s log, because none of it is new`);
+  return `${name} ${listed(effects)}, because it copies the log of ${sender}, the primary of epoch ${epoch}`;
+}

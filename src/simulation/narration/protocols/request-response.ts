@@ -1,0 +1,34 @@
+import type { RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
+import { ignoresLateAnswer, recurring, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+
+export const requestResponseWords: ProtocolWords<RequestResponse> = {
+  message: (step, message) => {
+    const { name, sender, was, is, sent, response } = step;
+    if (message.kind !== 'pay') {
+      if (response === undefined) return ignoresLateAnswer(step);
+      return response === 'charged'
+        ? `${name} stops waiting, because ${sender} confirms the charge`
+        : `${name} gives up, because ${sender} rejects the request as too old`;
+    }
+    const attempt = `try ${message.attempt}`;
+    if (sent[0]?.kind === 'tooOld') {
+      return `${name} rejects ${attempt}, because it has deleted keys that old and can’t tell whether it already charged`;
+    }
+    if (is.durable.charges.length === was.durable.charges.length) {
+      return `${name} doesn’t charge again for ${attempt}, because it recognises the payment by its key`;
+    }
+    if (!was.durable.charges.some(({ operation }) => operation === message.operation)) {
+      return `${name} charges ${message.amount} for ${attempt}, because this payment is new to it`;
+    }
+    const reason = message.key === null ? 'nothing shows that it’s the same payment' : 'it has no record of this key';
+    return `${name} charges ${message.amount} again for ${attempt}, because ${reason}`;
+  },
+  timer: ({ name, names, is, response }, timer) => {
+    if (response === 'unknown') {
+      return `${name} gives up, because no reply arrived, and can’t know whether ${names[0]} has charged`;
+    }
+    const { calling } = is.volatile;
+    if (timer !== 'retry' || calling === null) return null;
+    return recurring(`${name} sends try ${calling.attempt}, because no reply arrived in time`);
+  },
+};

@@ -1,0 +1,42 @@
+import type { RegisterResponse } from '#simulation/protocols/kit/families/register-history.ts';
+import type { SplitLink } from '#simulation/protocols/split-link/protocol.ts';
+import { ignores, ignoresLateAnswer, routine, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+
+export const splitLinkWords: ProtocolWords<SplitLink> = {
+  message: (step, message) => {
+    const { name, names, sender, mail, was, is, sent, response } = step;
+    if (message.kind === 'copy') {
+      return is.durable === was.durable
+        ? ignores(step, 'its own value is at least as new')
+        : `${name} now holds ${is.durable.value}, because ${sender}’s value is newer than its own`;
+    }
+    if (message.kind === 'answer') {
+      if (response) return `${name} ${outcomeOf(response, sender)}`;
+      return sent.length === 0
+        ? ignoresLateAnswer(step)
+        : routine(`${name} forwards ${mail}, because its client is waiting for it`);
+    }
+    const { request } = message;
+    const what = request.kind === 'read' ? 'the read' : `the write of ${request.value}`;
+    if (sent[0]?.kind === 'forward') return `${name} forwards ${what}, because ${names[0]} is the primary`;
+    return request.kind === 'read'
+      ? routine(`${name} immediately returns “${is.durable.value ?? 'nothing'}”, because it is the primary`)
+      : `${name} stores and acknowledges ${request.value} right away, because it is the primary`;
+  },
+  timer: ({ name, names, was, is }, timer) => {
+    const { open } = was.volatile;
+    if (timer === 'copy' || open === null) return null;
+    const reason = `because it hasn’t heard from ${names[0]}`;
+    if (timer === 'refuse') return `${name} rejects its client’s request, ${reason}`;
+    return open.request.kind === 'read'
+      ? `${name} returns “${is.durable.value ?? 'nothing'}” from its own copy, ${reason}`
+      : `${name} stores ${open.request.value} locally and acknowledges it, ${reason}`;
+  },
+};
+
+function outcomeOf(response: RegisterResponse, replica: string): string {
+  if (response.kind === 'read') return `reads ${response.value ?? 'nothing'}, because that’s what ${replica} returns`;
+  return response.kind === 'written'
+    ? `counts its write as done, because ${replica} acknowledges it`
+    : `gets no result, because ${replica} rejected the request`;
+}

@@ -1,0 +1,34 @@
+import type { TwoVersions } from '#simulation/protocols/two-versions/protocol.ts';
+import { ignoresLateAnswer, recurring, routine, type ProtocolWords } from '#simulation/narration/move-narration.ts';
+
+export const twoVersionsWords: ProtocolWords<TwoVersions> = {
+  message: (step, message) => {
+    const { name, sender, was, is, sent, response } = step;
+    if (message.kind === 'read') {
+      return routine(`${name} sends ${sender} the whole order, as of revision ${is.durable.revision}`);
+    }
+    if (message.kind === 'write') {
+      if (is.durable === was.durable) {
+        return recurring(
+          `${name} rejects ${sender}’s write, because the order has changed since revision ${message.revision}`,
+        );
+      }
+      const stores = `${name} stores ${sender}’s order as revision ${is.durable.revision}`;
+      if (was.durable.order.note !== undefined && message.order.note === undefined) {
+        return `${stores} and loses the note, because a write replaces the whole document`;
+      }
+      return message.revision === was.durable.revision
+        ? `${stores}, because nobody else has changed it meanwhile`
+        : `${stores}, although someone else has changed it meanwhile`;
+    }
+    if (response !== undefined) return `${name} reports “saved”, because ${sender} has the change`;
+    const [next] = sent;
+    if (next === undefined) return ignoresLateAnswer(step);
+    if (message.kind !== 'order' || next.kind !== 'write') {
+      return routine(`${name} reads the order again, because its write was rejected`);
+    }
+    return message.order.note !== undefined && next.order.note === undefined
+      ? `${name} writes the order back without the note, because it doesn’t know that field`
+      : routine(`${name} makes its change and writes the whole order back`);
+  },
+};

@@ -1,0 +1,65 @@
+/**
+ * Puts a run into a short text for a link: the round, the moves, and a digest of the last state, which reveals whether
+ * the puzzle has changed since.
+ */
+import { failed, ok, type Result } from '#base/result.ts';
+import { shortDigest } from '#simulation/simulator/digest.ts';
+import { replayAll, lastState, type Replay } from '#simulation/simulator/replay.ts';
+import type { System } from '#simulation/simulator/system.ts';
+import { hasDigest } from '#simulation/protocols/legacy-digests.ts';
+
+export interface SharedRun {
+  readonly puzzle: string;
+  readonly round: string;
+  /** Each move as its index among the moves that were possible at that point. */
+  readonly moves: readonly number[];
+  /** The first eight hexadecimal digits of the last state's digest. */
+  readonly end: string;
+}
+
+/** Nobody plays more moves than this, so a longer list is rejected. */
+const MOST_MOVES = 500;
+
+/** The text at the end of a link, such as `charged-or-not.keep-it-uncertain.0-3-1.9f86d081`. */
+export const sharedText = ({ puzzle, round, moves, end }: SharedRun): string =>
+  [puzzle, round, moves.join('-'), end].join('.');
+
+const SHARED_TEXT =
+  /^(?<puzzle>[a-z0-9-]+)\.(?<round>[a-z0-9-]+)\.(?<list>(?:\d{1,4}(?:-\d{1,4})*)?)\.(?<end>[0-9a-f]{8})$/;
+
+/** Returns `undefined` if the text is not a shared run. */
+export function readShared(text: string): SharedRun | undefined {
+  const { puzzle, round, list, end } = SHARED_TEXT.exec(text)?.groups ?? {};
+  if (puzzle === undefined || round === undefined || list === undefined || end === undefined) return undefined;
+  const moves = list === '' ? [] : list.split('-').map(Number);
+  return moves.length > MOST_MOVES ? undefined : { puzzle, round, moves, end };
+}
+
+export function shareRun<State, GameMove>(
+  system: System<State, GameMove>,
+  where: Pick<SharedRun, 'puzzle' | 'round'>,
+  replay: Replay<State, GameMove>,
+): SharedRun {
+  return { ...where, moves: replay.indexes, end: endOf(system, replay) };
+}
+
+/** The puzzle has changed since the link was made. `at` is how many of its moves can still be made. */
+export interface StaleLink {
+  readonly kind: 'stale';
+  readonly at: number;
+}
+
+/** Replays a shared run. */
+export function openShared<State, GameMove>(
+  system: System<State, GameMove>,
+  { moves, end }: Pick<SharedRun, 'moves' | 'end'>,
+): Result<Replay<State, GameMove>, StaleLink> {
+  const played = replayAll(system, moves);
+  if (!played.ok) return failed({ kind: 'stale', at: played.at });
+  return hasDigest(system, lastState(played.replay), end)
+    ? ok(played.replay)
+    : failed({ kind: 'stale', at: moves.length });
+}
+
+const endOf = <State, GameMove>(system: System<State, GameMove>, replay: Replay<State, GameMove>): string =>
+  shortDigest(system, lastState(replay));

@@ -1,0 +1,120 @@
+import { counted } from '#base/plural.ts';
+import type { BackupError, BackupSummary, RestoreReport } from '#device/services/backup/backup-service.ts';
+import type { ArchiveError } from '#device/services/images/image-files.ts';
+import type { ImageError } from '#device/services/images/image-service.ts';
+import { MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/own-cards/card-images.ts';
+import { LARGEST_BACKUP_BYTES, MOST_EVENTS } from '#study/progress/log/log-limits.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import type { SnapshotReason } from '#device/services/snapshots/snapshot.ts';
+import { dateWords } from '#view/features/formatting/format-date.ts';
+import { storageErrorWords } from '#view/features/saving/describe-storage-error.ts';
+
+/** How much a log holds, in words that a learner can picture. */
+export const answersAndChanges = (count: number): string => counted(count, 'answer or change', 'answers and changes');
+
+export const formatLogLimit = (): string =>
+  `Quorum can hold up to ${MOST_EVENTS.toLocaleString('en')} answers and changes`;
+
+/** What a backup holds beside the progress, as in ", with all your own cards and 3 pictures". */
+export function alsoWords(hasOwnCards: boolean, images: number): string {
+  const parts = [hasOwnCards && 'all your own cards', images > 0 && counted(images, 'image')].filter(Boolean);
+  return parts.length > 0 ? `, with ${parts.join(' and ')}` : '';
+}
+
+export function savedWords(name: string, summary: Partial<BackupSummary> = {}, images = 0): string {
+  const { sections = 0, cards = 0, hasOwnCards = false } = summary;
+  const studied = sections + cards > 0 ? ` on ${counted(sections, 'section')} and ${counted(cards, 'card')}` : '';
+  const also = alsoWords(hasOwnCards, images);
+  return `Saved your progress${studied}${also && `${also},`} as ${name}.`;
+}
+
+/** Says what has changed after a file or a copy was added. The lines that were left out are listed separately. */
+export function mergeWords(report: RestoreReport, hasAddedPictures = false): string {
+  if (hasAddedPictures && report.added === 0 && report.alreadyInLog > 0) return 'Your progress was already here.';
+  const cut = ` The file was truncated, so its last ${answersAndChanges(report.missing)} ${report.missing === 1 ? 'is' : 'are'} missing.`;
+  return `${addedWords(report)}${report.missing > 0 ? cut : ''}`;
+}
+
+function addedWords({ added, alreadyInLog, ofUnknownKind }: RestoreReport): string {
+  if (added + alreadyInLog === 0) return 'Nothing was added, because the file has no usable progress.';
+  if (added === 0) return 'Nothing was added, because everything in it was already here.';
+  const rest = alreadyInLog > 0 ? ' The rest was already here.' : '';
+  const newer = ` Quorum will use ${ofUnknownKind} of the new ones once it’s updated, because a newer version wrote them.`;
+  return `Progress restored (${answersAndChanges(added)}).${rest}${ofUnknownKind > 0 ? newer : ''}`;
+}
+
+/** Why the app made a copy by itself. */
+export const reasonWords: Readonly<Record<SnapshotReason, string>> = {
+  restore: 'Before a restore',
+  upgrade: 'Before an app update',
+  deletion: 'Before deleting everything',
+  week: 'Weekly copy',
+};
+
+/** "yesterday at 21:04" */
+export function dateAndTimeWords(at: number, now: Instant): string {
+  const local = (ms: number) => ms + now.offset * 60_000;
+  const day = (ms: number) => Math.floor(local(ms) / 86_400_000);
+  return `${dateWords(day(at), day(now.at))} at ${new Date(local(at)).toISOString().slice(11, 16)}`;
+}
+
+export const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en')} MB`;
+
+/** Why a chosen file could not be restored. */
+export function restoreErrorWords(error: BackupError | ImageError | ArchiveError): string {
+  switch (error.kind) {
+    case 'archive-damaged':
+      return 'This ZIP file is damaged or incomplete, so copy or download it again. Nothing was changed.';
+    case 'archive-encrypted':
+      return 'This ZIP file is password-protected, so Quorum can’t open it. Unzip it, and compress its folder again without a password. Nothing was changed.';
+    case 'archive-with-several':
+      return `This ZIP file contains ${error.names.length} backups (${someNames(error.names)}), and Quorum restores one at a time. Unzip it, and choose each backup by itself or in a ZIP file with its “pictures” folder. Nothing was changed.`;
+    case 'archive-without-text': {
+      const archives = error.names.filter((name) => /\.zip$/i.test(name));
+      return archives.length > 0
+        ? `This ZIP file contains another ZIP file (${someNames(archives)}). Unzip it once, and choose the ZIP file inside. Nothing was changed.`
+        : 'This ZIP file isn’t a Quorum backup, because it has no file ending in “.jsonl”. Nothing was changed.';
+    }
+    default:
+      return backupErrorWords(error);
+  }
+}
+
+const FILES_NAMED = 3;
+const LONGEST_NAME = 40;
+
+function someNames(paths: readonly string[]): string {
+  const names = paths.slice(0, FILES_NAMED).map((path) => path.slice(path.lastIndexOf('/') + 1).slice(0, LONGEST_NAME));
+  return names.join(', ') + (paths.length > FILES_NAMED ? ', …' : '');
+}
+
+/** Why a backup could not be written or read, or pictures could not be stored. */
+export function backupErrorWords(error: BackupError | ImageError): string {
+  switch (error.kind) {
+    case 'not-a-backup':
+      return `This file isn’t a Quorum backup: ${error.reason}. Nothing was changed.`;
+    case 'too-large':
+      return `This file is ${megabytes(error.bytes)}, and a Quorum backup can be at most ${megabytes(LARGEST_BACKUP_BYTES)}. Nothing was changed.`;
+    case 'too-many-events':
+      return `${formatLogLimit()}, and this backup would exceed that. Nothing was changed.`;
+    case 'newer-backup':
+      return `This backup uses format ${error.found}, from a newer version of Quorum; this version reads up to ${error.known}. Update Quorum first. Nothing was changed.`;
+    case 'unreadable-file':
+      return 'Couldn’t read this file. Nothing was changed.';
+    case 'too-many-images':
+      return `Quorum can store up to ${MOST_IMAGES.toLocaleString('en')} images totalling ${megabytes(MOST_IMAGE_BYTES)} on a device, and this would make ${error.count.toLocaleString('en')} totalling ${megabytes(error.bytes)}. Nothing was changed.`;
+    case 'quota':
+      return 'This device doesn’t have enough space. Free up some space, then try again. Nothing was changed.';
+    case 'lost':
+      return 'The connection to this device’s storage was lost. Try again. Nothing was changed.';
+    case 'denied':
+      return 'This browser can’t save progress, because this is a private window or storage is disabled. Nothing was changed.';
+    case 'unknown':
+      return `Something went wrong: ${error.message}. Nothing was changed.`;
+    case 'newer':
+      return 'Your progress was written by a newer version of Quorum. Reload to get that version, then try again. Nothing was changed.';
+    case 'blocked':
+    case 'interrupted':
+      return storageErrorWords(error);
+  }
+}

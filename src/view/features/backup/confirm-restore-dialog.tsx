@@ -1,0 +1,43 @@
+import { counted } from '#base/plural.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import type { BackupModel } from './backup-model.ts';
+import { alsoWords, dateAndTimeWords } from './backup-messages.ts';
+import { absentPictureWords } from './image-messages.ts';
+import { SyncWarning } from './sync-warning.tsx';
+import styles from './backup.module.css';
+
+/** Asks the learner to confirm before the entries of a chosen file are added. */
+export function AddQuestion({ model }: { readonly model: BackupModel }) {
+  const { clock } = useServices();
+  const { chosen } = model.state.value;
+  return (
+    <Dialog
+      title={chosen?.warning ? 'Restore another course?' : 'Restore this backup?'}
+      isOpen={chosen !== null}
+      onClose={model.cancel}
+      actions={
+        <>
+          <Button onClick={model.cancel}>Cancel</Button>
+          <Button {...(!chosen?.warning && { variant: 'go' })} onClick={() => void model.addChosen()}>
+            {chosen?.warning ? 'Restore anyway' : 'Restore progress'}
+          </Button>
+        </>
+      }
+    >
+      {chosen?.warning && <p class={styles.withFileName}>{chosen.warning}</p>}
+      {chosen && (
+        <p>
+          {chosen.savedAt !== null && `This file was saved ${dateAndTimeWords(chosen.savedAt, clock.now())}. `}
+          It has your progress on {counted(chosen.sections, 'section')} and {counted(chosen.cards, 'card')}
+          {alsoWords(chosen.hasOwnCards, chosen.images)}. Everything on this device is kept, and only what’s missing is
+          added.
+        </p>
+      )}
+      {chosen && chosen.absent.count > 0 && <Notice tone="bad">{absentPictureWords(chosen.absent)}</Notice>}
+      <SyncWarning />
+    </Dialog>
+  );
+}

@@ -1,0 +1,55 @@
+import { useEffect, useMemo } from 'preact/hooks';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { AddQuestion } from './confirm-restore-dialog.tsx';
+import { createBackupModel } from './backup-model.ts';
+import { BackupOutcome } from './backup-outcome.tsx';
+import { answersAndChanges, dateAndTimeWords } from './backup-messages.ts';
+import { FileButton } from './file-button.tsx';
+
+const WORDS = 'This browser’s storage was cleared, and your progress went with it. New answers are being saved.';
+
+/**
+ * Tells the learner on any page that the browser has cleared the storage, and offers to restore the progress from a
+ * copy or from a backup file.
+ */
+export function EmptiedNotice({ onClose }: { readonly onClose: () => void }) {
+  const services = useServices();
+  const model = useMemo(() => createBackupModel(services), []);
+  useEffect(() => {
+    announce(WORDS);
+    void model.loadCopies();
+  }, []);
+  const { copies, outcome, isBusy } = model.state.value;
+  const fullest = copies.toSorted((one, other) => other.events - one.events)[0];
+  const close = () => {
+    services.device.acceptLog();
+    onClose();
+  };
+  if (outcome?.isGood) return <BackupOutcome model={model} onDismiss={close} />;
+  return (
+    <>
+      <Notice
+        onDismiss={close}
+        actions={
+          <div class="ways">
+            {fullest && (
+              <Button isOff={isBusy} onClick={() => void model.bringBack(fullest)}>
+                Restore {answersAndChanges(fullest.events)}
+              </Button>
+            )}
+            <FileButton isOff={isBusy} onChoose={(file) => void model.choose(file)}>
+              Use a backup file
+            </FileButton>
+          </div>
+        }
+      >
+        {WORDS} {fullest && `Quorum still has a copy from ${dateAndTimeWords(fullest.at, services.clock.now())}.`}
+      </Notice>
+      <BackupOutcome model={model} />
+      <AddQuestion model={model} />
+    </>
+  );
+}

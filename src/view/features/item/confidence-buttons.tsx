@@ -1,0 +1,56 @@
+import type { VNode } from 'preact';
+import { confidences, type Confidence } from '#study/assessment/response.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { KeyHint } from '#view/ui/controls/key-hint.tsx';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { Foot } from '#view/ui/layout/footer.tsx';
+import { confidenceWords } from './confidence-labels.ts';
+import styles from './confidence-buttons.module.css';
+
+interface HowSureProps {
+  /** Whether there is no answer yet that the learner could be sure of. */
+  readonly isOff: boolean;
+  readonly onChoose: (confidence: Confidence) => void;
+}
+
+const LABEL_ID = 'how-sure';
+
+/** Leads from the answer to the buttons, which also closes the on-screen keyboard. */
+export function focusHowSure(): void {
+  const label = document.getElementById(LABEL_ID);
+  moveFocus(label);
+  label?.parentElement?.scrollIntoView({ block: 'nearest' });
+}
+
+/** Asks "How sure are you?" below a question. A button or its first letter submits the answer, and Enter only leads here. */
+export function HowSure({ isOff, onChoose }: HowSureProps): VNode {
+  const letters = Object.fromEntries(confidences.map((each) => [each.charAt(0), () => onChoose(each)]));
+  useShortcuts(isOff ? {} : { ...letters, Enter: focusHowSure });
+  return (
+    <Foot isInline>
+      <div class={`stack ${styles.howSure}`} role="group" aria-labelledby={LABEL_ID}>
+        <p class="quiet" id={LABEL_ID}>
+          {isOff ? 'Answer, then say how sure you are.' : 'How sure are you? Tap to submit.'}
+        </p>
+        <div class={styles.confidences}>
+          {confidences.map((confidence) => {
+            const key = confidence.charAt(0).toUpperCase();
+            return (
+              <Button
+                key={confidence}
+                isOff={isOff}
+                shortcut={shortcutsEnabled.value ? key : undefined}
+                onClick={() => onChoose(confidence)}
+              >
+                {confidenceWords[confidence]}
+                <KeyHint name={key} />
+              </Button>
+            );
+          })}
+        </div>
+      </div>
+    </Foot>
+  );
+}

@@ -1,0 +1,55 @@
+import type { RefObject } from 'preact';
+import { useRef } from 'preact/hooks';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import styles from './filter-field.module.css';
+
+interface FindFieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly onInput: (value: string) => void;
+  /** How much was found: "12 of 89". It is not read aloud, so the screen has to announce it. */
+  readonly count?: string | undefined;
+  /** Shows the label inside the empty field, which saves a line. */
+  readonly isCompact?: boolean;
+  readonly elementRef?: RefObject<HTMLInputElement | null>;
+}
+
+/** A search field that filters while the learner types. The key "/" moves the focus to it. */
+export function FindField({ label, value, onInput, count, isCompact, elementRef }: FindFieldProps) {
+  const own = useRef<HTMLInputElement>(null);
+  const field = elementRef ?? own;
+  useShortcuts({
+    '/': () => {
+      field.current?.focus();
+      field.current?.select();
+    },
+  });
+  return (
+    <form
+      class={styles.find}
+      role="search"
+      data-compact={isCompact}
+      data-print="no"
+      onSubmit={(event) => event.preventDefault()}
+    >
+      <label class={styles.label}>
+        <span class={isCompact ? 'hidden-text' : undefined}>{label}</span>
+        <input
+          ref={field}
+          class={styles.input}
+          type="search"
+          placeholder={isCompact ? label : undefined}
+          value={value}
+          autocomplete="off"
+          autocapitalize="none"
+          spellcheck={false}
+          enterkeyhint="search"
+          aria-keyshortcuts="/"
+          onInput={(event) => onInput(event.currentTarget.value)}
+        />
+      </label>
+      <p class={styles.count}>{count ?? (shortcutsEnabled.value && <kbd class="key">/</kbd>)}</p>
+    </form>
+  );
+}

@@ -1,0 +1,47 @@
+import { rulesOf } from '#content/actions/actions.ts';
+import type { RecordSummary } from '#content/compiled.ts';
+import { answeredPicture, openingPicture } from '#content/lessons/step-pictures.ts';
+import type { Step } from '#content/lessons/step.ts';
+import { PictureView } from '#view/figures/pictures/picture-view.tsx';
+import { Prose } from '#view/figures/prose.tsx';
+import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
+import { SeenOn } from './prose-block.tsx';
+import styles from './step-as-prose.module.css';
+
+interface ToldStepProps {
+  readonly steps: readonly Step[];
+  readonly step: Step;
+  readonly records: readonly RecordSummary[];
+  /** Pass false if the step is on the page a second time, because an id must be unique. */
+  readonly isNamed?: boolean;
+}
+
+/** A step as a piece of running text: its facts, its question with the answer, and the picture that the answer leaves. */
+export function ToldStep({ steps, step, records, isNamed = true }: ToldStepProps) {
+  const { id, text, ask, why } = step;
+  const { answer, points, diagram } = ask ? rulesOf(ask).told(ask) : {};
+  const opening = openingPicture(steps, step);
+  return (
+    <div class={styles.told} id={isNamed ? id : undefined}>
+      <p class="read">
+        {text && <Prose text={`${text} `} />}
+        {ask && <Prose as="strong" text={ask.prompt} />}
+      </p>
+      {points && (
+        <ul class="read bullets" aria-label="A good answer makes these points">
+          {points.map((point) => (
+            <Prose as="li" key={point.id} text={point.text} />
+          ))}
+        </ul>
+      )}
+      {answer !== undefined && why && <Prose as="p" class="read" text={`${answer} ${why}`} />}
+      {step.records && (
+        <p>
+          <SeenOn records={records.filter((record) => step.records?.includes(record.id))} />
+        </p>
+      )}
+      {opening && <PictureView picture={answeredPicture(opening, step)} />}
+      {diagram && <RunDiagram run={diagram.run} title={diagram.title} isInText />}
+    </div>
+  );
+}

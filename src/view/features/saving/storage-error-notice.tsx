@@ -1,0 +1,37 @@
+import { useEffect } from 'preact/hooks';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { storageErrorWords } from './describe-storage-error.ts';
+
+export interface StorageTroubleProps {
+  readonly error: StorageError;
+  /** Tries again to save the answers that are still waiting. */
+  readonly onRetry: () => void;
+}
+
+export function StorageTrouble({ error, onRetry }: StorageTroubleProps) {
+  const { journal, navigation } = useServices();
+  // If storage is denied, the notice already says that everything is lost when the window is closed.
+  const wouldLose = error.kind !== 'denied' && !journal.survivesReload();
+  const warning = wouldLose ? ' Don’t reload until you’ve freed up some space, or you’ll lose your last answers.' : '';
+  const words = storageErrorWords(error) + warning;
+  useEffect(() => announce(words), [words]);
+  const action =
+    error.kind === 'newer' && !wouldLose ? (
+      <>
+        <Button onClick={navigation.reload}>Reload</Button>
+        <Button href={href('/you/settings/#backup')}>Go to backups</Button>
+      </>
+    ) : (
+      <Button onClick={onRetry}>Try again</Button>
+    );
+  return (
+    <Notice tone="bad" actions={action}>
+      {words}
+    </Notice>
+  );
+}

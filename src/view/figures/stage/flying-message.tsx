@@ -1,0 +1,35 @@
+import { useRef } from 'preact/hooks';
+import type { Handle } from '#simulation/simulator/board.ts';
+import type { Seat } from './board-layout.ts';
+import styles from './messages.module.css';
+import type { MessagesProps } from './messages.tsx';
+import { styleOf } from './stage-geometry.ts';
+
+interface FlightProps extends MessagesProps {
+  readonly lastMove: Handle | undefined;
+}
+
+/** The message that the last move has taken off its chip. It flies only if that chip was on the screen, so not after Undo. */
+export function Flight(props: FlightProps) {
+  const seen = useRef({ now: props, before: props, count: 0 });
+  const { now, before, count } = seen.current;
+  seen.current =
+    now.state === props.state ? { now: props, before, count } : { now: props, before: now, count: count + 1 };
+  const { controls, places } = seen.current.before;
+  const { lastMove, seats } = props;
+  if (lastMove?.on !== 'message' || seen.current.count === 0) return null;
+  const chip = controls.chips.find(({ messages }) => messages.some(({ key }) => key === lastMove.key));
+  const message = chip?.messages.find(({ key }) => key === lastMove.key);
+  const box = chip && places.get(chip.key);
+  if (!message || !box) return null;
+  const [x, y] = (seats[message.to] as Seat).place.at;
+  return (
+    <div
+      key={seen.current.count}
+      class={styles.flight}
+      style={{ ...styleOf(box), '--receiver': `${Math.round(x - box[0][0])}px ${Math.round(y - box[0][1])}px` }}
+      data-flight={lastMove.kind === 'drop' ? 'lost' : 'arrives'}
+      data-label={chip.label}
+    />
+  );
+}

@@ -1,0 +1,75 @@
+/** What the menu of a node, of a chip and of the fold holds. */
+import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import styles from './move-menu.module.css';
+import { choicesOn, deliveryOf, forbiddenOn } from '#view/figures/board/move-choices.ts';
+import { messageWords } from '#view/figures/board/describe-messages.ts';
+import type { MenuPart } from './move-menu.tsx';
+import type { StageBox } from './stage-geometry.ts';
+import { TagList } from './tag-list.tsx';
+import { tagsOf } from '#view/figures/board/node-tags.ts';
+import { DROPS, FOLD, type BoardControls } from './use-board-controls.ts';
+
+const MOST_CELLS = 16;
+
+/** The messages that are old or whose chips have found no room. */
+export function foldedMessages(
+  { messages }: BoardState,
+  { chips }: BoardControls,
+  places: ReadonlyMap<string, StageBox>,
+): readonly BoardMessage[] {
+  const inView = new Set(chips.filter(({ key }) => places.has(key)).flatMap((chip) => chip.messages));
+  return messages.filter((message) => !inView.has(message));
+}
+
+/** Empty if no menu is open. */
+export function menuParts(
+  state: BoardState,
+  controls: BoardControls,
+  places: ReadonlyMap<string, StageBox>,
+  showsDisk: boolean,
+): readonly MenuPart[] {
+  const { open, chips } = controls;
+  if (typeof open === 'number') return [nodePart(open, state, controls, showsDisk)];
+  if (open === DROPS) return state.messages.flatMap((message) => dropPart(messagePart(message, state, controls)));
+  const messages =
+    open === FOLD ? foldedMessages(state, controls, places) : chips.find(({ key }) => key === open)?.messages;
+  return messages?.map((message) => messagePart(message, state, controls)) ?? [];
+}
+
+function dropPart(part: MenuPart): MenuPart | [] {
+  const choices = part.choices.filter(({ kind }) => kind === 'drop');
+  return choices.length > 0 ? { ...part, choices } : [];
+}
+
+function nodePart(self: number, state: BoardState, { moves, forbidden }: BoardControls, showsDisk: boolean): MenuPart {
+  const node = state.nodes[self] as BoardNode;
+  const { row } = node.summary;
+  const legend = row?.cells.length ? row.legend : undefined;
+  return {
+    title: [node.name, ...node.troubles.map(({ text }) => text)].join(', '),
+    choices: choicesOn(moves, self),
+    forbidden: forbiddenOn(forbidden, self),
+    facts: (
+      <div class={styles.facts}>
+        <TagList
+          tags={tagsOf(node, undefined, [], []).filter(({ kind }) => kind !== 'trouble')}
+          showsDisk={showsDisk}
+          mostCells={MOST_CELLS}
+        />
+        {legend}
+      </div>
+    ),
+  };
+}
+
+const messagePart = (
+  message: BoardMessage,
+  state: BoardState,
+  { isPlayed, moves, forbidden }: BoardControls,
+): MenuPart => ({
+  title: messageWords(message, state, isPlayed && !deliveryOf(moves, message.key)),
+  choices: choicesOn(moves, message.key).map((choice) =>
+    choice.kind === 'drop' ? { ...choice, verb: 'Drop' } : choice,
+  ),
+  forbidden: forbiddenOn(forbidden, message.key),
+});

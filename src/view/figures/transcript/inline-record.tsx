@@ -1,0 +1,78 @@
+/**
+ * A run on real servers, in the text of a section. If the record holds the messages between the servers, their diagram
+ * takes the place of the transcript, and also shows the commands.
+ */
+import type { ComponentChildren, VNode } from 'preact';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { RecordPage, RecordPages } from '#content/compiled.ts';
+import type { Block } from '#content/lessons/section.ts';
+import { RunFigure } from '#view/figures/player/run-figure.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { useServices } from '#device/services/services.ts';
+import { ChangedSince } from '../version-changes.tsx';
+import { Prose } from '../prose.tsx';
+import { runOfRecord } from './record-to-run.ts';
+import { ScratchWarning } from './scratch-warning.tsx';
+import { seenOnAndWhen } from './seen-on.ts';
+import { Transcript } from './transcript.tsx';
+import { TryIt } from './try-it.tsx';
+
+interface RecordInTextProps {
+  readonly block: Extract<Block, { kind: 'record' }>;
+  /** The records, if they were loaded with the page. */
+  readonly loaded: RecordPages | null | undefined;
+  /** Shown if the record cannot be loaded. */
+  readonly ifMissing: ComponentChildren;
+  readonly isAnswered?: boolean;
+  /** Renders the block's question, given a description of how the run ends. */
+  readonly question?: (ending: string) => ComponentChildren;
+}
+
+export function RecordInText(props: RecordInTextProps): VNode | null {
+  const { content } = useServices();
+  const [pages, setPages] = useState(props.loaded);
+  useEffect(() => {
+    if (!pages) void content.records().catch(nullIfUnavailable).then(setPages);
+  }, []);
+  if (pages === undefined) return null;
+  const record = pages?.records.find(({ id }) => id === props.block.id);
+  return record ? <RecordFigure {...props} record={record} /> : <>{props.ifMissing}</>;
+}
+
+function RecordFigure(props: RecordInTextProps & { readonly record: RecordPage }): VNode {
+  const { record, block, isAnswered, question } = props;
+  const run = useMemo(() => runOfRecord(record), [record]);
+  const title = block.ask?.title ?? record.title;
+  const stopsAt = isAnswered ? undefined : block.ask?.shownBefore;
+  const summary = <Prose as="p" class="read" text={record.summary} />;
+  return (
+    <figure class="stack loose" aria-label={title}>
+      <div class="stack tight">
+        <p class="kicker">{seenOnAndWhen(record)}</p>
+        <h3>{title}</h3>
+      </div>
+      {!block.ask && summary}
+      <ScratchWarning record={record} />
+      {run ? (
+        <RunFigure run={run} title="Messages between the servers" stopsAt={stopsAt} />
+      ) : (
+        <Transcript steps={record.steps} until={block.ask?.shownBefore} />
+      )}
+      {question?.(record.summary)}
+      {stopsAt === undefined && (
+        <>
+          {block.ask && !run && <Transcript steps={record.steps} from={block.ask.shownBefore} />}
+          {block.ask && summary}
+          <ChangedSince record={record} />
+          <div>
+            <TryIt commands={record.tryIt} />
+            <p class="quiet">
+              <a href={href(`/learn/records/${record.id}/`)}>Results and timings of every run</a>
+            </p>
+          </div>
+        </>
+      )}
+    </figure>
+  );
+}

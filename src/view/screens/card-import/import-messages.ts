@@ -1,0 +1,281 @@
+import { counted } from '#base/plural.ts';
+import { listed } from '#base/format-list.ts';
+import {
+  LARGEST_COLLECTION_BYTES,
+  LARGEST_FILE_MEGABYTES,
+  LARGEST_PACKAGE_BYTES,
+  LONGEST_HEADER_CHARACTERS,
+  MOST_CARDS,
+  MOST_ROWS,
+} from '#study/card-files/limits.ts';
+import { type ChangeKind, type LeftOutKind, type Remark, SPOKEN_TEXT } from '#study/card-files/import-warning.ts';
+import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
+import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { countCards, type ImportPlan, schedulesOf } from '#device/services/cards/import-plan.ts';
+import type { ImportSource, SourceError } from '#device/services/cards/import-source.ts';
+import type { ReadingError } from '#device/services/cards/source-preview.ts';
+import type { ImageError } from '#device/services/images/image-service.ts';
+import { backupErrorWords } from '#view/features/backup/backup-messages.ts';
+import { storageErrorWords } from '#view/features/saving/describe-storage-error.ts';
+
+export type ImportError = ImageError | SourceError | ReadingError;
+
+const number = (count: number): string => count.toLocaleString('en');
+
+export const TOO_MANY_IN_DECKS = `This has more than ${number(MOST_CARDS)} cards, the limit for one import, so choose some of its decks now and the others afterwards. If one deck is too large, split it in Anki.`;
+
+const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
+  notPackage: 'This is a ZIP file, but not an Anki package. Unzip it, and choose the files inside.',
+  textAsPackage:
+    'This file is named like a package but contains only text, which is usually a server’s error message from a failed download. Download it again. If it does contain cards as text, change its extension to “.txt”.',
+  encrypted: 'This ZIP file is password-protected, so Quorum can’t open it. Unzip it, and choose the files inside.',
+  severalDecks:
+    'This ZIP file contains several card files. Unzip it, and import each of them together with its images.',
+  damagedPackage: 'This package is damaged or incomplete, so nothing was changed. Download or export it again.',
+  newerPackage:
+    'This package has a newer format than Quorum can read. Export it again in Anki, with “Support older Anki versions” ticked.',
+  packageTooLarge: `This package is larger than ${number(LARGEST_PACKAGE_BYTES / 1e6)} MB, the limit for one import. Export its decks one by one in Anki.`,
+  collectionTooLarge: `The notes and reviews in this package take up more than ${LARGEST_COLLECTION_BYTES / 2 ** 20} MB. Export its decks one by one in Anki.`,
+  noReader:
+    'The Anki package parser couldn’t run. It’s downloaded when you first need it, so check your connection and try again.',
+  noTextReader: 'The card parser hasn’t been downloaded yet. Check your connection and reload the page.',
+  unknownMarkdown:
+    'No cards were found in this Markdown, because no line has an answer below it. A card can be a heading with its answer below, “Q:” and “A:”, or a line with :: between its two sides.',
+  severalFiles: 'Only Markdown files and their images can be imported together, so choose any other file by itself.',
+  onlyPictures: 'These are only images. Choose them together with the file whose cards show them.',
+  tooManyRows: `This has more than ${number(MOST_ROWS)} rows, the limit for one import. Split it, and import the parts one at a time.`,
+  longHeader: `A header at the top of this file, such as #tags, is longer than ${number(LONGEST_HEADER_CHARACTERS)} characters. Shorten it, and try again.`,
+  workbook: 'This is a spreadsheet file, so save or download the sheet as CSV, or copy its rows and paste them here.',
+  backup: 'This is a Quorum backup, which you can restore under Progress, Settings.',
+  syncFile: 'This is one of Quorum’s encrypted sync files. To get the cards in it, set up sync in Settings.',
+  notTable: 'This file doesn’t contain rows of text. Choose an Anki deck, a CSV or TSV file, JSON or Markdown.',
+  noJsonCards:
+    'This JSON doesn’t contain a list of cards. Quorum expects a list such as [{"question": "…", "answer": "…"}].',
+  tooLarge: `This is larger than ${LARGEST_FILE_MEGABYTES} MB, the limit for one import. Split it, and import the parts one at a time.`,
+  tooMany: `This has more than ${number(MOST_CARDS)} cards, the limit for one import. Split it, and import the parts one at a time.`,
+  unreadable: 'Couldn’t read the file. Save a copy on this device, and choose that.',
+  empty: 'There’s nothing to import, because this is empty.',
+};
+
+export function refusalWords(error: ImportError): string {
+  if (typeof error === 'string') return refusals[error];
+  if (error.kind === 'invalidJson') {
+    return error.isCutOff
+      ? 'This JSON ends too early, so it may have been cut off. Download or copy it again.'
+      : `This JSON has a syntax error at line ${number(error.line)}, column ${number(error.column)}. Look for a missing comma, bracket or double quote there.`;
+  }
+  if (error.kind === 'quota') {
+    return 'Nothing was changed, because this device is out of space. Free up some space, then try again.';
+  }
+  if (error.kind === 'lost') {
+    return 'Nothing was changed, because the connection to this device’s storage was lost. Try again.';
+  }
+  if (error.kind === 'interrupted') {
+    return 'This was interrupted when you left the page, so it may not have finished. Trying again won’t duplicate any cards.';
+  }
+  return error.kind === 'too-many-images' ? backupErrorWords(error) : storageErrorWords(error);
+}
+
+const leftOut: Readonly<Record<LeftOutKind, string>> = {
+  title: 'looks like a title',
+  names: 'repeats the column names',
+  comment: 'starts with #, which makes it a comment',
+  noQuestion: 'has no question',
+  noAnswer: 'has no answer',
+  emptyFront: 'has a card whose question has only empty fields, which Anki doesn’t show either',
+  noGap: 'has no cloze deletion, although its note type requires one',
+  noTemplate: 'has a note type that is missing from the package',
+  noCard: 'starts text that doesn’t belong to any card',
+  notCard: 'doesn’t have the same structure as the cards',
+  otherList: 'doesn’t seem to contain cards',
+  unknownFile: 'doesn’t produce any cards',
+  onlyMedia: 'has a side with nothing but a sound or a missing image',
+  occlusion: 'hides parts of an image, which Quorum can’t do',
+  ofCourse: 'is a course card, which you already have',
+  known: 'belongs to a card you already have or have deleted',
+  repeated: 'repeats an earlier row',
+  tooLong: `is longer than a card’s limit of ${number(LONGEST_CARD_CHARACTERS)} characters, or has too many tags`,
+};
+
+const changes: Readonly<Record<ChangeKind, string>> = {
+  media: 'is imported without',
+  webPicture: 'has an image on a website, which its card only links to',
+  sameName: 'may show the wrong image, because one in another folder has the same name. Rename one of them',
+  missing: 'has text that’s missing from its card',
+  hidden: 'has hidden text, which is left out',
+  undrawn: 'has something that a browser draws and its card doesn’t show',
+  field: 'has a field that its cards don’t show',
+  colours: 'has text in different colours, which its card doesn’t show',
+  oneColour: 'has coloured text, which its card doesn’t show',
+  aside: 'has a comment or a schedule that is left out',
+  reference: 'refers to an item on another Logseq page. Choose that page too, and the card will include its text',
+  schedule: 'has a due date but was never reviewed, so it starts as a new card',
+  openCode: 'opens a code block that isn’t closed, so the lines below it count as code',
+  openMark: 'has an unclosed formatting mark, which is shown as it was typed',
+  script: 'is imported without its template’s scripts, so it may look different',
+  emptyCard: 'has a card in Anki for a blank that isn’t in its text, and is imported without that card',
+  formula: 'has a formula, which is shown as it was typed',
+  readAsQuestion: 'has no question mark, but was read as a question',
+  readAsAnswer: 'could be a question, but was read as part of the answer above it',
+  movedFold: 'has collapsed text in its question, which is shown with the answer instead',
+  openFold: 'has collapsed text that stays visible in a question, so it may give the answer away',
+  options: 'is multiple choice, so its answer is the correct option, without the wrong ones',
+  ambiguousOption: 'has an answer that could mean more than one option, so its card shows each possibility',
+  unknownOption: 'has an answer that matches none of its options, so it’s imported as written',
+  noCorrectOption: 'doesn’t say which option is correct, so its answer lists them all',
+  around: 'is outside the block of cards, so it’s left out',
+  otherSeparator: 'has a different separator from the other rows, and was read as its own card',
+  continued: 'has no separator, so it continues the answer above it',
+  joined: 'has more cells than the other rows, so its last cells were joined',
+  cut: 'has more cells than the other rows, and is imported without the rest',
+};
+
+export const isLeftOut = ({ kind }: Remark): boolean => kind in leftOut;
+
+const places = { table: 'Row', json: 'Item', package: 'Note', markdown: 'Line' } as const;
+const units = { table: 'row', json: 'item', package: 'note', markdown: 'passage' } as const;
+
+const LARGE = `larger than ${LARGEST_IMAGE_BYTES / 1e6} MB`;
+const lossWordsByKind = {
+  sound: 'its sound or video',
+  large: `an image that is ${LARGE}`,
+  missing: 'an image that is missing or can’t be read',
+};
+
+const isSound = (name: string): boolean =>
+  name.startsWith(SPOKEN_TEXT) ||
+  /\.(?:mp[34]|m4[av]|og[agv]|opus|wav|flac|aac|spx|3gp|webm|mov|mkv|avi|mpe?g)$|youtu\.?be|vimeo/i.test(name);
+
+/** `large` has the names of the pictures that are too large. */
+function lossOf(name: string, large: ReadonlySet<string>): keyof typeof lossWordsByKind {
+  if (isSound(name)) return 'sound';
+  return large.has(name) ? 'large' : 'missing';
+}
+
+/** What may make a card wrong or incomplete comes before any other kind, and what only changes its look comes last. */
+const ranks: Partial<Record<Remark['kind'], number>> = {
+  openCode: 0,
+  field: 0,
+  ambiguousOption: 0,
+  unknownOption: 0,
+  noCorrectOption: 0,
+  openFold: 0,
+  media: 1,
+  sameName: 1,
+  readAsAnswer: 1,
+  missing: 2,
+  cut: 2,
+  hidden: 5,
+  movedFold: 5,
+  colours: 6,
+  oneColour: 6,
+  script: 7,
+};
+const USUAL_RANK = 3;
+const RANK_OF_SOUND = 4;
+
+/** The lower it is, the more the remark matters. */
+export function rankOf({ kind, media = [] }: Remark): number {
+  if (kind === 'media' && media.every(isSound)) return RANK_OF_SOUND;
+  return ranks[kind] ?? USUAL_RANK;
+}
+
+export function remarkWords(
+  { row, kind, detail, media = [], others = 0 }: Remark,
+  source: ImportSource,
+  large: ReadonlySet<string>,
+): string {
+  const file = source.kind !== 'package' && source.files.length > 1 ? ` of ${row.file}` : '';
+  if (kind === 'otherList') {
+    return `${detail ? `The list “${shortened(detail, 60)}”` : 'Another list'} ${leftOut[kind]}.`;
+  }
+  if (kind === 'around') return `Line ${row.number} ${changes[kind]}.`;
+  const unit = units[source.kind];
+  const place = kind === 'unknownFile' ? row.file || 'The text' : `${places[source.kind]} ${row.number}${file}`;
+  const words = { ...leftOut, ...changes }[kind].replace(/ row$/, ` ${unit}`);
+  const losses =
+    kind === 'media' ? ` ${listed([...new Set(media.map((name) => lossWordsByKind[lossOf(name, large)]))])}` : '';
+  const alike = others > 0 ? ` The same goes for ${counted(others, `more ${unit}`)}.` : '';
+  return `${place} ${words}${losses}${detail ? ` (${shortened(detail, 200)})` : ''}.${alike}`;
+}
+
+/** Sums up what cannot be shown, the worst first, because the list of remarks may be long. */
+export function lossWords(
+  remarks: readonly Remark[],
+  pictures: number,
+  source: ImportSource,
+  large: ReadonlySet<string>,
+): string {
+  const count = (...kinds: readonly Remark['kind'][]): number =>
+    new Set(remarks.filter(({ kind }) => kinds.includes(kind)).map(({ row }) => row)).size;
+  const losing = (loss: keyof typeof lossWordsByKind): number =>
+    remarks.filter(({ media = [] }) => media.some((name) => lossOf(name, large) === loss)).length;
+  const unit = units[source.kind];
+  const have = (rows: number, what: string): string | false =>
+    rows > 0 && `${counted(rows, `${unit} has`, `${unit}s have`)} ${what}.`;
+  const scripts = count('script');
+  const occlusions = count('occlusion');
+  const open = remarks.find(({ kind }) => kind === 'openCode');
+  const sentences = [
+    open && remarkWords(open, source, large),
+    have(count('ambiguousOption'), 'an answer that could mean more than one option'),
+    have(count('unknownOption', 'noCorrectOption'), 'no option that’s marked as correct'),
+    have(count('openFold'), 'collapsed text that stays visible in a question'),
+    have(count('movedFold'), 'collapsed text in the question, which is shown with the answer instead'),
+    count('around') > 0 && 'The text around the block of cards is left out.',
+    have(losing('missing'), lossWordsByKind.missing),
+    losing('missing') > 0 && source.kind !== 'package' && 'To import images, choose them together with the file.',
+    have(count('webPicture'), 'images on a website, which Quorum never fetches and only links to'),
+    have(losing('large'), lossWordsByKind.large),
+    have(count('missing'), 'text that isn’t imported, as listed under “Worth checking”'),
+    occlusions > 0 && `Image occlusion isn’t supported, which affects ${counted(occlusions, unit)}.`,
+    have(losing('sound'), 'sound or video, which Quorum doesn’t play'),
+    have(count('hidden'), 'hidden text, which is left out'),
+    have(count('colours', 'oneColour'), 'colours that Quorum doesn’t show'),
+    scripts > 0 && `The scripts in ${counted(scripts, unit)} don’t run here.`,
+    pictures > 0 && `${counted(pictures, 'image is', 'images are')} included.`,
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+export const shortened = (text: string, length: number): string =>
+  text.length > length ? `${text.slice(0, length).replace(/[\ud800-\udbff]$/, '')}…` : text;
+
+/** While the preview awaits the learner's answer, the plan holds the cards that the file may change among the new ones. */
+export function previewWords({ texts, doubt }: ImportPlan, leftOutRows: number, { kind }: ImportSource): string {
+  const total = texts.reduce((sum, { cards }) => sum + cards, 0);
+  const { added, restored, updated, unchanged, kept, deleted } = countCards(texts.filter(({ conflict }) => !conflict));
+  const rows = leftOutRows === 0 ? '' : ` ${counted(leftOutRows, `${units[kind]} is`, `${units[kind]}s are`)} skipped.`;
+  if (total === 0) return `Found no cards to import.${rows}`;
+  const unknown = doubt && doubt.changed + doubt.reworded > 0 ? 'new or changed' : 'new';
+  if (total === added) return `Found ${counted(added, `${unknown} card`)}.${rows}`;
+  const parts = Object.entries({
+    [unknown]: added,
+    'previously removed': restored,
+    changed: updated,
+    unchanged,
+    'edited by you': kept,
+    'deleted by you': deleted,
+    'changed both here and in the file': total - added - restored - updated - unchanged - kept - deleted,
+  }).filter(([, count]) => count > 0);
+  return `Found ${counted(total, 'card')}: ${listed(parts.map(([word, count]) => `${count} ${word}`))}.${rows}`;
+}
+
+export function importedWords(plan: ImportPlan): string {
+  const { added, restored, updated, kept, deleted } = countCards(plan.texts);
+  const { putsAway = [] } = plan;
+  const { length: schedules } = schedulesOf(plan);
+  const away = plan.texts.filter(({ shelving }) => shelving.some(({ after }) => after.isSuspended)).length;
+  const sentences = [
+    added > away && `Added ${counted(added - away, 'card')} to your reviews.`,
+    away > 0 && `Added ${counted(away, 'card')} without an answer, and suspended ${away === 1 ? 'it' : 'them'}.`,
+    restored > 0 && `Restored ${counted(restored, 'card')}.`,
+    updated > 0 &&
+      `Updated ${counted(updated, 'card')} and kept ${updated === 1 ? 'its schedule' : 'their schedules'}.`,
+    schedules > 0 && `Imported the history of ${counted(schedules, 'card')}.`,
+    kept > 0 && `Kept your version of ${counted(kept, 'card')}.`,
+    putsAway.length > 0 && `Suspended ${counted(putsAway.length, 'card')}.`,
+    deleted > 0 && `${counted(deleted, 'card stays', 'cards stay')} deleted.`,
+  ];
+  return sentences.filter(Boolean).join(' ') || 'Your cards are up to date.';
+}

@@ -1,0 +1,106 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { counted } from '#base/plural.ts';
+import { ExportDialog } from '#view/features/cards/export-dialog.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Foot } from '#view/ui/layout/footer.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { changesFor } from './card-changes.ts';
+import type { CardsModel } from './cards-model.ts';
+import styles from './cards-screen.module.css';
+import { ChangeButtons } from './change-buttons.tsx';
+import { CramButton } from './cram-button.tsx';
+
+interface CardsFootProps {
+  readonly model: CardsModel;
+  /** The page's own buttons, which give way while the learner is selecting. */
+  readonly children?: ComponentChildren;
+}
+
+/** Says what a change has done, and has the actions for the ticked cards while the learner is selecting. */
+export function CardsFoot({ model, children }: CardsFootProps) {
+  const [isActing, setActing] = useState(false);
+  const isSelecting = model.ticked.value !== null;
+  return (
+    <>
+      {(children || isSelecting || model.isWriting.value || model.outcome.value) && (
+        <div class={styles.foot}>
+          <Foot isOneRow={!isSelecting && !model.outcome.value}>
+            <Outcome model={model} />
+            {!isSelecting && children}
+            {isSelecting && (
+              <div class="buttons even">
+                <CramButton model={model} />
+                <Button variant="go" isOff={model.chosen.value.length === 0} onClick={() => setActing(true)}>
+                  Actions
+                </Button>
+              </div>
+            )}
+          </Foot>
+        </div>
+      )}
+      {isActing && <SelectionDialog model={model} onClose={() => setActing(false)} />}
+    </>
+  );
+}
+
+/** Says what a change has done, without moving the list. It takes the focus, because the pressed button has disappeared. */
+function Outcome({ model }: { readonly model: CardsModel }) {
+  const outcome = model.outcome.value;
+  const words = useRef<HTMLParagraphElement>(null);
+  useLayoutEffect(() => moveFocus(words.current), [outcome]);
+  if (model.isWriting.value) return model.error.value ? null : <Notice>Saving…</Notice>;
+  if (outcome === null) return null;
+  const { undo, deckPath } = outcome;
+  const dismiss = () => {
+    document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true });
+    model.outcome.value = null;
+  };
+  const openDeck = deckPath && <Button href={href(deckPath)}>Open deck</Button>;
+  return (
+    <Notice onDismiss={dismiss} actions={undo ? <Button onClick={() => void undo()}>Undo</Button> : openDeck}>
+      <p key={outcome} ref={words} tabIndex={-1}>
+        {outcome.words}
+      </p>
+    </Notice>
+  );
+}
+
+/** What can be done with the ticked cards. */
+function SelectionDialog({ model, onClose }: { readonly model: CardsModel; readonly onClose: () => void }) {
+  const chosen = model.chosen.value;
+  const rows = model.list.value?.collection.rows ?? new Map<string, never>();
+  const [isExporting, setExporting] = useState(false);
+  if (isExporting) return <ExportChosen {...{ model, onClose }} />;
+  return (
+    <Dialog title={`${counted(chosen.length, 'card')} selected`} isOpen onClose={onClose}>
+      <ChangeButtons
+        changes={changesFor(chosen, rows)}
+        onApply={(change) => {
+          onClose();
+          void model.apply(change);
+        }}
+      />
+      <Button onClick={() => setExporting(true)}>Export for Anki</Button>
+    </Dialog>
+  );
+}
+
+/** Exports the ticked cards or, if the learner isn't selecting, all that are listed. */
+export function ExportChosen({ model, onClose }: { readonly model: CardsModel; readonly onClose: () => void }): VNode {
+  const cards = model.chosen.value.map(({ card }) => card);
+  return (
+    <ExportDialog
+      cards={cards}
+      rows={model.list.value?.collection.rows ?? new Map<string, never>()}
+      startsWithCourse={!cards.some((card) => 'text' in card)}
+      onClose={(outcome) => {
+        onClose();
+        if (outcome) model.outcome.value = outcome;
+      }}
+    />
+  );
+}

@@ -1,0 +1,52 @@
+/** The cards of a concept as its page shows them. */
+import type { DeckCard } from '#content/compiled.ts';
+import { majorOf } from '#content/revision.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
+import type { CardHistory } from '#study/scheduling/card-history.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import { type CardStatus, statusOf } from '#device/services/cards/card-status.ts';
+import { dueWords } from '#study/planner/return-days.ts';
+
+export interface CardWithStatus {
+  readonly card: DeckCard;
+  readonly row: CardRow | undefined;
+  readonly status: CardStatus;
+  /** Empty if the grades were given for an earlier major revision. */
+  readonly history: CardHistory;
+}
+
+export function withStatus(
+  card: DeckCard,
+  row: CardRow | undefined,
+  today: StudyDay,
+  history: CardHistory = [],
+): CardWithStatus {
+  return { card, row, status: statusOf(card, row, today), history: row && row.major >= majorOf(card) ? history : [] };
+}
+
+export const percent = (share: number): string => `${Math.round(share * 100)}\u00a0%`;
+
+export function statusWords(
+  { status, row }: Pick<CardWithStatus, 'status' | 'row'>,
+  collection: Collection | null,
+): string {
+  switch (status.kind) {
+    case 'new':
+      return 'new';
+    case 'suspended':
+      return 'suspended';
+    case 'learning':
+      return `${collection && row ? `${dueWords(collection, row)} · ` : ''}estimated recall ${percent(status.recall)}`;
+  }
+}
+
+/** "2 new, 1 begun, 1 put away" */
+export function statusCounts(cards: readonly CardWithStatus[]): string {
+  const names = { new: 'new', learning: 'started', suspended: 'suspended' } as const;
+  return (['new', 'learning', 'suspended'] as const)
+    .map((kind) => ({ kind, count: cards.filter(({ status }) => status.kind === kind).length }))
+    .filter(({ count }) => count > 0)
+    .map(({ kind, count }) => `${count} ${names[kind]}`)
+    .join(', ');
+}

@@ -1,0 +1,141 @@
+import type { ComponentChildren } from 'preact';
+import { counted } from '#base/plural.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { SourceList } from '#view/ui/text/source-list.tsx';
+import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
+import { Paragraphs } from '#view/features/reading/paragraphs.tsx';
+import { PuzzleRows } from './puzzle-rows.tsx';
+import { referenceRow, useReferencePagesOf } from '#view/features/reading/reference-links.tsx';
+import { ConceptCards } from './concept-cards.tsx';
+import type { ConceptData } from './concept-data.ts';
+import type { ConceptModel } from './concept-model.ts';
+import styles from './concept-screen.module.css';
+
+export interface ConceptProps {
+  readonly data: ConceptData;
+  readonly model: ConceptModel;
+}
+
+/** All that a page says below the card or the definition. Without three sentences above it, the explanation is the page's own text. */
+export function ConceptFolds({ data, model }: ConceptProps) {
+  const { concept, below, sources, hasCards } = data;
+  const hasDetail = [concept.aliases, concept.explanation, concept.lookAlikes, below, sources].some(
+    ({ length }) => length > 0,
+  );
+  return (
+    <>
+      {hasDetail && !concept.summary && (
+        <>
+          <h2 class="hidden-text">In more detail</h2>
+          <Detail {...data} />
+        </>
+      )}
+      <Rows>
+        {lessonsOf(data, [data.lesson]).map(({ path, title, minutes }) =>
+          row(path, `Lesson: ${title}`, `${minutes} min`),
+        )}
+        {hasDetail && concept.summary && (
+          <FoldRow title="In more detail">
+            <Detail {...data} />
+          </FoldRow>
+        )}
+        {hasCards && (
+          <FoldRow title="Your flashcards">
+            <div id="your-memory" class={`stack loose ${styles.memory}`} tabIndex={-1}>
+              <ConceptCards concept={concept} model={model} />
+            </div>
+          </FoldRow>
+        )}
+        <Practice data={data} model={model} />
+        <PuzzleRows {...data} />
+      </Rows>
+    </>
+  );
+}
+
+const Part = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <section class="stack">
+    <h3>{title}</h3>
+    {children}
+  </section>
+);
+
+function Detail({ concept: { explanation, aliases, lookAlikes }, below, names, sources }: ConceptData) {
+  const linkTo = (id: string) => <a href={href(`/concepts/${id}/`)}>{names[id] ?? id}</a>;
+  return (
+    <div class={`prose stack loose ${styles.detail}`}>
+      {explanation.map(({ id, text }) => (
+        <Paragraphs key={id} id={id} text={text} />
+      ))}
+      {aliases.length > 0 && <p class="quiet">Also: {aliases.join(', ')}</p>}
+      {lookAlikes.length > 0 && (
+        <Part title="Often confused with">
+          <dl class={`named ${styles.lookAlikes}`}>
+            {lookAlikes.map(({ concept: other, difference }) => (
+              <div key={other}>
+                <dt>{linkTo(other)}</dt>
+                <Prose as="dd" class="read" text={difference} />
+              </div>
+            ))}
+          </dl>
+        </Part>
+      )}
+      {below.length > 0 && (
+        <Part title="Related concepts">
+          <ul class="chips">
+            {below.map(({ id }) => (
+              <li key={id}>{linkTo(id)}</li>
+            ))}
+          </ul>
+        </Part>
+      )}
+      {sources.length > 0 && (
+        <Part title="Sources">
+          <SourceList sources={sources} />
+        </Part>
+      )}
+    </div>
+  );
+}
+
+function Practice({ data, model }: ConceptProps) {
+  const { concept, taughtIn, drills, records } = data;
+  const items = model.items.value;
+  const groups = Object.entries({
+    'Related lessons': lessonsOf(data, taughtIn).map(({ path, module, title, minutes }) =>
+      row(path, `${module} ${title}`, `${minutes} min`),
+    ),
+    Quiz: drills.map(({ id, title }) => row(`/practise/drills/${id}/`, title)),
+    'In the check':
+      items > 0 ? [row(`/check/${concept.module}/`, `Check ${concept.module}`, counted(items, 'question'))] : [],
+    'Look it up': useReferencePagesOf({ concept: concept.id }).map(referenceRow),
+    ...(!import.meta.env.WITHOUT_LAB && {
+      'Recorded on real servers': records.map(({ id, title, system }) => row(`/learn/records/${id}/`, title, system)),
+    }),
+  }).filter(([, rows]) => rows.length > 0);
+  if (groups.length === 0) return null;
+  return (
+    <FoldRow title="Lessons and practice">
+      {groups.map(([title, rows]) => (
+        <Part key={title} title={title}>
+          <div class="lines">{rows}</div>
+        </Part>
+      ))}
+    </FoldRow>
+  );
+}
+
+const lessonsOf = ({ modules }: ConceptData, ids: ConceptData['taughtIn']) =>
+  modules.flatMap(({ id: module, sections, deeper }) =>
+    [...sections, ...deeper]
+      .filter(({ id }) => ids.includes(id))
+      .map(({ id, title, minutes }) => ({ path: `/learn/${module}/${id}/`, module, title, minutes })),
+  );
+
+const row = (path: string, title: string, end?: string) => (
+  <LinkRow key={path} href={href(path)} end={end}>
+    {title}
+  </LinkRow>
+);

@@ -1,0 +1,66 @@
+import type { VNode } from 'preact';
+import type { Writing } from '#view/features/writing/use-writing.ts';
+import type { ReviewSetUp } from '#device/services/design-review/review-options.ts';
+import { warningsAbout } from '#device/services/design-review/review-text.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import styles from './design-review-screen.module.css';
+import { Bullets } from './review-components.tsx';
+
+export function ReviewSetUps({
+  setUps,
+  review,
+}: {
+  readonly setUps: readonly ReviewSetUp[];
+  readonly review: Writing;
+}): VNode {
+  const remove = (setUp: ReviewSetUp): void => {
+    review.type(setUp.field, '');
+    void review.save();
+    announce(`Removed ${setUp.name} and its findings.`);
+  };
+  return (
+    <section class="stack" data-print={setUps.length === 0 ? 'no' : undefined}>
+      <h3>Configurations</h3>
+      {setUps.length === 0 ? (
+        <p class="quiet">
+          Test your database, lock or retry settings, then choose “Add to a review” to list their risks here.
+        </p>
+      ) : (
+        <Sheet tone="list">
+          {setUps.map((setUp) => (
+            <Disclosure key={setUp.field} summary={setUp.name}>
+              <div class={`stack ${styles.small}`}>
+                <h4 class="kicker">Settings</h4>
+                <Bullets texts={setUp.settings} />
+                <h4 class="kicker">Limits of the model</h4>
+                <Bullets texts={setUp.limits} />
+              </div>
+              <div class="ways">
+                <Button href={href(setUp.path)}>Open configuration</Button>
+                <Button onClick={() => remove(setUp)}>Remove from review</Button>
+              </div>
+            </Disclosure>
+          ))}
+        </Sheet>
+      )}
+      <Button href={href('/design/')}>Add a configuration</Button>
+    </section>
+  );
+}
+
+export function SetUpWarning({ setUp }: { readonly setUp: ReviewSetUp }): VNode | null {
+  const warnings = warningsAbout(setUp);
+  if (warnings.length === 0) return null;
+  return (
+    <Notice tone="bad" actions={<Button href={href(setUp.path)}>Test it again</Button>}>
+      <p>
+        <strong>{setUp.name}:</strong> {warnings.join(' ')}
+      </p>
+    </Notice>
+  );
+}

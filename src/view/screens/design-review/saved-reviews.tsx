@@ -1,0 +1,98 @@
+import { useState } from 'preact/hooks';
+import type { Question } from '#content/track.ts';
+import { needsChoice, textOf, type WritingRow } from '#study/progress/writing/writing.ts';
+import { systemName } from '#device/services/design-review/review-fields.ts';
+import { summaryOfReview } from '#device/services/design-review/review-summary.ts';
+import { riskCount } from '#device/services/design-review/review-text.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Ring } from '#view/ui/drawing/progress-ring.tsx';
+import { EmptyState } from '#view/ui/layout/empty-state.tsx';
+import { Foot } from '#view/ui/layout/footer.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import type { DesignReviewModel } from './design-review-model.ts';
+import styles from './design-review-screen.module.css';
+
+interface KeptReviewsProps {
+  /** Newest first. */
+  readonly reviews: readonly WritingRow[];
+  readonly model: DesignReviewModel;
+  readonly questions: readonly Question[];
+}
+
+const nameOf = (review: WritingRow): string => systemName(textOf(review, 'system'));
+
+export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
+  const [leaving, setLeaving] = useState<WritingRow | null>(null);
+  return (
+    <>
+      <h2 class={styles.listTitle} tabIndex={-1}>
+        Your design reviews
+      </h2>
+      {reviews.length === 0 ? (
+        <EmptyState title="No reviews yet">
+          Pick a system you run or have to approve, and work through the course’s questions.
+        </EmptyState>
+      ) : (
+        <Sheet tone="list">
+          {reviews.map((review) => (
+            <div key={review.key} class={styles.kept}>
+              <Ring nodes={questions.map(({ id }) => ({ isLit: textOf(review, id).trim() !== '' }))} />
+              <button type="button" data-print="yes" onClick={() => model.open(review)}>
+                <span>{nameOf(review)}</span>
+                <span class="quiet">
+                  {questions.filter(({ id }) => textOf(review, id).trim()).length} of {questions.length} answered ·{' '}
+                  {riskCount(summaryOfReview(review, questions))}
+                  {needsChoice(review) && ' · has conflicting versions'}
+                </span>
+              </button>
+              <IconButton icon="cross" label={`Delete ${nameOf(review)}`} onClick={() => setLeaving(review)} />
+            </div>
+          ))}
+        </Sheet>
+      )}
+      <Foot>
+        <Button variant="go" onClick={model.begin}>
+          New review
+        </Button>
+      </Foot>
+      <DeleteDialog review={leaving} model={model} onClose={() => setLeaving(null)} />
+    </>
+  );
+}
+
+interface DeleteDialogProps {
+  readonly review: WritingRow | null;
+  readonly model: DesignReviewModel;
+  readonly onClose: () => void;
+}
+
+function DeleteDialog({ review, model, onClose }: DeleteDialogProps) {
+  const remove = async () => {
+    if (review === null) return;
+    onClose();
+    if (!(await model.remove(review))) return;
+    announce(`Deleted ${nameOf(review)}.`);
+    // The button that opened the dialog has disappeared together with its row, so the heading gets the focus.
+    document.querySelector<HTMLElement>('main h2[tabindex]')?.focus();
+  };
+  return (
+    <Dialog
+      title={review ? `Delete ${nameOf(review)}?` : 'Delete'}
+      isOpen={review !== null}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button variant="go" onClick={() => void remove()}>
+            Delete
+          </Button>
+        </>
+      }
+    >
+      <p>This deletes the review and its answers, here and on your other devices.</p>
+    </Dialog>
+  );
+}

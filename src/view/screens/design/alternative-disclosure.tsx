@@ -1,0 +1,165 @@
+/** One alternative. Its settings, pitfall, gains and cost are always shown together. */
+import type { ComponentChildren, JSX } from 'preact';
+import { useId } from 'preact/hooks';
+import { capitalized } from '#base/capitalise.ts';
+import { listed } from '#base/format-list.ts';
+import type { Alternative } from '#simulation/design/alternatives.ts';
+import type { SettingValues, SetUp } from '#simulation/design/model.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { WithCode } from '#view/ui/text/text-with-code.tsx';
+import styles from './alternative-disclosure.module.css';
+import {
+  alternativeTitle,
+  assumedWords,
+  changesOf,
+  differencesOf,
+  gainTexts,
+  newUnseenLosses,
+  setbackWords,
+} from './alternative-text.ts';
+import { CHANGE_LABELS, readingFor } from './change-sections.ts';
+import { ruledOutWords } from './finding-text.ts';
+import type { Design } from './load-design.ts';
+import { ChangedTopology } from './topology.tsx';
+import { useFold } from './use-disclosure.ts';
+
+export interface ComparedProps {
+  readonly design: Design;
+  readonly setUp: SetUp;
+  readonly onTry: (title: string, settings: SettingValues) => void;
+}
+
+interface AlternativeFoldProps extends ComparedProps {
+  readonly alternative: Alternative;
+  /** Identifies the fold in the history entry. */
+  readonly name: string;
+  readonly startsOpen: boolean;
+}
+
+export function AlternativeFold(props: AlternativeFoldProps): JSX.Element {
+  const { design, alternative, name, startsOpen, onTry } = props;
+  const fold = useFold(name, startsOpen);
+  const titleId = useId();
+  const title = alternativeTitle(design.page, alternative);
+  const risks = [...new Set(alternative.gains.map(({ before }) => `“${before.question.title}”`))];
+  const summary = (
+    <span class={styles.title}>
+      <span id={titleId}>{title}</span> <span class="quiet">Aimed at {listed(risks)}</span>
+    </span>
+  );
+  return (
+    <div role="group" aria-labelledby={titleId}>
+      <Disclosure summary={summary} {...fold}>
+        <Differences {...props} />
+        <Pitfalls {...props} />
+        <Effects {...props} />
+        <p class="quiet">This comparison doesn’t cover every risk, so test the configuration too.</p>
+        <Button describedBy={titleId} onClick={() => onTry(title, alternative.settings)}>
+          Test this configuration
+        </Button>
+      </Disclosure>
+    </div>
+  );
+}
+
+function Differences({ design, setUp, alternative }: AlternativeFoldProps): JSX.Element {
+  const differences = differencesOf(design, setUp.settings, alternative);
+  const assumed = assumedWords(differences);
+  return (
+    <div class={`stack tight ${styles.differences}`}>
+      <ChangedTopology design={design} settings={alternative.settings} yours={setUp.settings} />
+      <p class="quiet" aria-hidden="true">
+        yours → <b>alternative</b>
+      </p>
+      <ul class="stack" aria-label="What changes">
+        {differences
+          .filter(({ isAssumed }) => !isAssumed)
+          .map(({ setting: { id, label, isCode }, yours, other }) => (
+            <li key={id}>
+              {isCode ? <code>{label}</code> : label}{' '}
+              <span>
+                {yours && <span class="hidden-text">from your </span>}
+                {yours}{' '}
+                <b>
+                  {yours && <span aria-hidden="true">→</span>}
+                  <span class="hidden-text">to</span> {other}
+                </b>
+              </span>
+            </li>
+          ))}
+      </ul>
+      {assumed && (
+        <p class="quiet">
+          <WithCode text={assumed} />
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Pitfalls({ design: { page, allSources }, alternative }: AlternativeFoldProps): JSX.Element {
+  const changes = changesOf(page, alternative);
+  const links = changes
+    .flatMap((change) => readingFor(change, allSources).links)
+    .filter(({ name }, index, all) => all.findIndex((link) => link.name === name) === index);
+  return (
+    <div class={`stack tight ${styles.pitfall}`} data-hue="amber">
+      <p class="kicker">{CHANGE_LABELS.trap}</p>
+      {changes.map(({ id, trap }) => trap && <Prose key={id} as="p" text={trap} />)}
+      <p class={styles.reading}>
+        {links.map(({ name, author, title, url }, index) => {
+          const text = links[index - 1]?.author === author ? title : name;
+          return [
+            index === 0 ? 'Read first: ' : ' · ',
+            url ? (
+              <a key={name} href={url}>
+                {text}
+              </a>
+            ) : (
+              <cite key={name}>{text}</cite>
+            ),
+          ];
+        })}
+      </p>
+    </div>
+  );
+}
+
+function Effects({ design: { page }, setUp, alternative }: AlternativeFoldProps): JSX.Element {
+  const written = (part: 'why' | 'price' | 'requires'): ComponentChildren[] =>
+    changesOf(page, alternative).map(({ id, [part]: text }) => text && <Prose key={id} text={text} />);
+  const gains = gainTexts(page, alternative).map(({ result, limits }) => (
+    <span key={result}>
+      <strong>{capitalized(result)}</strong>
+      <WithCode text={limits} />
+    </span>
+  ));
+  const unseen = newUnseenLosses(setUp, alternative.settings).map((loss) => <WithCode key={loss} text={loss} />);
+  return (
+    <>
+      <Part title="How it works" paragraphs={written('why')} />
+      <Part title="Gain in the model" paragraphs={[...gains, ruledOutWords(setUp)]} />
+      <Part title="New risks outside the model" paragraphs={unseen} />
+      <Part title={CHANGE_LABELS.price} paragraphs={[...written('price'), setbackWords(alternative)]} />
+      <Part title={CHANGE_LABELS.requires} paragraphs={written('requires')} />
+    </>
+  );
+}
+
+function Part({
+  title,
+  paragraphs,
+}: {
+  readonly title: string;
+  readonly paragraphs: ComponentChildren[];
+}): JSX.Element | null {
+  if (!paragraphs.some(Boolean)) return null;
+  return (
+    <div class={`stack tight ${styles.part}`}>
+      <p class="kicker">{title}</p>
+      {paragraphs.map((text, index) => text && <p key={index}>{text}</p>)}
+    </div>
+  );
+}

@@ -1,0 +1,75 @@
+/** What the reader chooses before a comparison. */
+import { useId } from 'preact/hooks';
+import type { Change } from '#simulation/lab/comparison/lab-changes.ts';
+import { nodesText } from '#simulation/lab/comparison/comparison-text.ts';
+import { nodeGroupsOf, type Original } from '#simulation/lab/comparison/original-run.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { useFocus } from '#view/ui/layout/focus.ts';
+import styles from '../lab-screen.module.css';
+
+interface ChangeListProps {
+  readonly original: Original;
+  readonly changes: readonly Change[];
+  readonly isOtherOnBoard: boolean;
+  readonly onChoose: (change: Change) => void;
+}
+
+export function ChangeList({ original, changes, isOtherOnBoard, onChoose }: ChangeListProps) {
+  const id = useId();
+  const intro = useFocus<HTMLParagraphElement>();
+  const has = (group: Change['group']): boolean => changes.some((change) => change.group === group);
+  const list = (group: Change['group']) => (
+    <div class={styles.choices}>
+      {changes
+        .filter((change) => change.group === group)
+        .map((change) => (
+          <div key={change.id}>
+            <Button describedBy={change.note && `${id}${change.id}`} onClick={() => onChoose(change)}>
+              {change.name}
+            </Button>
+            {change.note && <p id={`${id}${change.id}`}>{change.note}</p>}
+          </div>
+        ))}
+    </div>
+  );
+  return (
+    <>
+      <p ref={intro}>
+        {original.faults.length === 0 && original.handMoves.length === 0
+          ? 'Pick one change to replay your run with. There haven’t been any faults yet, so you’ll see its effect on a healthy cluster.'
+          : 'Pick one change to replay your run with. Your faults and moves happen at the same times, and messages and timers that occur in both runs keep their delays, unless you change those.'}
+        {isOtherOnBoard && ' The change applies to your own run, not the one on screen.'}
+      </p>
+      {has('switch') ? list('switch') : list('number')}
+      {has('switch') && has('number') && <Disclosure summary="Change a number">{list('number')}</Disclosure>}
+      {has('rule') && <Disclosure summary="Break a rule">{list('rule')}</Disclosure>}
+    </>
+  );
+}
+
+interface SideQuestionProps {
+  readonly original: Original;
+  /** The name of the node that is added. */
+  readonly newcomer: string;
+  /** Called with a node of the chosen side. */
+  readonly onChoose: (node: number) => void;
+}
+
+export function SideQuestion({ original, newcomer, onChoose }: SideQuestionProps) {
+  const question = useFocus<HTMLParagraphElement>(newcomer);
+  return (
+    <>
+      <p key={newcomer} ref={question}>
+        <b>Which side does {newcomer} join?</b> It loses and regains the same links as the nodes on that side.
+      </p>
+      <div class={styles.choices}>
+        {nodeGroupsOf(original).map((side) => (
+          <Button key={`${newcomer} ${side[0]}`} onClick={() => onChoose(side[0] ?? 0)}>
+            {newcomer} joins {nodesText(original.setUp, side)}
+          </Button>
+        ))}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,182 @@
+import { useState } from 'preact/hooks';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { LabNumber, LabSpan } from './lab-number-field.tsx';
+import { LabSelect } from './lab-select.tsx';
+import form from './lab-fields.module.css';
+import styles from './lab-screen.module.css';
+import type { LabModel } from './lab-model.ts';
+import { FEW_ROUNDS, type LabSetUp } from '#simulation/lab/lab-config.ts';
+import {
+  labFaultKinds,
+  limits,
+  MOST_LAB_FAULTS,
+  type LabFault,
+  type LabFaultKind,
+} from '#simulation/lab/lab-settings.ts';
+import { faultText, faultWords, timeLabel } from '#simulation/lab/lab-text.ts';
+
+interface SurroundingsPartProps {
+  readonly model: LabModel;
+  readonly setUp: LabSetUp;
+}
+
+/** What the cluster lives in: its network, its clients, its clocks, and what goes wrong. */
+export function SurroundingsPart({ model, setUp }: SurroundingsPartProps) {
+  return (
+    <section class={styles.stack} aria-label="Environment">
+      <Disclosure summary="Network">
+        <Network model={model} setUp={setUp} />
+      </Disclosure>
+      {setUp.askers.length > 0 && (
+        <Disclosure summary="Clients">
+          <Clients model={model} setUp={setUp} />
+        </Disclosure>
+      )}
+      <Disclosure summary="Clocks">
+        <Clocks model={model} setUp={setUp} />
+      </Disclosure>
+      <Disclosure summary={`Scheduled faults (${setUp.faults.length})`}>
+        <Faults model={model} setUp={setUp} />
+      </Disclosure>
+    </section>
+  );
+}
+
+function Network({ model, setUp }: SurroundingsPartProps) {
+  const settings = model.settings.value;
+  const { latency, loss, duplication } = setUp.timed.link;
+  return (
+    <div class={styles.stack}>
+      <LabSpan
+        legend={timeLabel('Message latency', setUp.entry)}
+        value={latency}
+        range={limits.latency}
+        onChange={(next) => model.change({ ...settings, latency: next })}
+      />
+      <div class={form.fields}>
+        <LabNumber
+          label="Loss rate, 0 to 0.9"
+          value={loss}
+          range={limits.share}
+          onChange={(next) => model.change({ ...settings, loss: next })}
+        />
+        <LabNumber
+          label="Duplication rate, 0 to 0.9"
+          value={duplication}
+          range={limits.share}
+          onChange={(next) => model.change({ ...settings, duplication: next })}
+        />
+      </div>
+    </div>
+  );
+}
+
+function Clients({ model, setUp }: SurroundingsPartProps) {
+  const settings = model.settings.value;
+  return (
+    <div class={styles.stack}>
+      <div class={form.fields}>
+        <LabNumber
+          label="Active clients"
+          value={Math.min(settings.clients ?? setUp.askers.length, setUp.askers.length)}
+          range={[0, setUp.askers.length]}
+          isWhole
+          onChange={(clients) => model.change({ ...settings, clients })}
+        />
+        <LabNumber
+          label="Rounds of requests"
+          value={settings.rounds ?? FEW_ROUNDS}
+          range={limits.rounds}
+          isWhole
+          onChange={(rounds) => model.change({ ...settings, rounds })}
+        />
+      </div>
+      <LabSpan
+        legend={timeLabel('How long a client waits before its next request', setUp.entry)}
+        value={setUp.timed.thinkTime ?? [0, 0]}
+        range={limits.thinkTime}
+        onChange={(thinkTime) => model.change({ ...settings, thinkTime })}
+      />
+    </div>
+  );
+}
+
+function Clocks({ model, setUp }: SurroundingsPartProps) {
+  const settings = model.settings.value;
+  const rates = setUp.names.map((_, node) => setUp.timed.clockRates?.[node] ?? 1);
+  return (
+    <div class={styles.stack}>
+      <p class="quiet">
+        Set how fast each node’s clock runs: 1 is accurate, and 2 is twice as fast. This also affects its timers.
+      </p>
+      <div class={form.fields}>
+        {setUp.names.map((name, node) => (
+          <LabNumber
+            key={node}
+            label={name}
+            value={rates[node] ?? 1}
+            range={limits.clockRate}
+            onChange={(rate) =>
+              model.change({ ...settings, clockRates: rates.map((own, each) => (each === node ? rate : own)) })
+            }
+          />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function Faults({ model, setUp }: SurroundingsPartProps) {
+  const settings = model.settings.value;
+  const [at, setAt] = useState(500);
+  const [kind, setKind] = useState<LabFaultKind>('crash');
+  const [node, setNode] = useState(0);
+  const set = (faults: readonly LabFault[]) => model.change({ ...settings, faults });
+  return (
+    <div class={styles.stack}>
+      {setUp.faults.length === 0 && <p class="quiet">No faults are scheduled.</p>}
+      <ul class={form.faults}>
+        {setUp.faults
+          .toSorted((one, other) => one.at - other.at)
+          .map((fault) => (
+            <li key={JSON.stringify(fault)}>
+              <span>{faultText(fault, setUp)}</span>
+              <IconButton
+                icon="cross"
+                label={`Remove: ${faultText(fault, setUp)}`}
+                onClick={() => set(setUp.faults.filter((other) => other !== fault))}
+              />
+            </li>
+          ))}
+      </ul>
+      <div class={form.fields}>
+        <LabNumber label={timeLabel('Time', setUp.entry)} value={at} range={limits.at} onChange={setAt} />
+        <LabSelect
+          label="Node"
+          options={setUp.names.map((name, each) => [String(each), name])}
+          value={String(node)}
+          onChange={(each) => setNode(Number(each))}
+        />
+        <LabSelect
+          label="What happens"
+          options={labFaultKinds.map((each) => [each, faultWords[each]])}
+          value={kind}
+          onChange={(each) => setKind(each as LabFaultKind)}
+        />
+      </div>
+      <div class={form.buttons}>
+        <Button
+          isOff={setUp.faults.length >= MOST_LAB_FAULTS}
+          onClick={() => set([...setUp.faults, { at, kind, node }])}
+        >
+          Add this fault
+        </Button>
+        <Button isOff={setUp.faults.length === 0} onClick={() => set([])}>
+          Remove all
+        </Button>
+      </div>
+    </div>
+  );
+}

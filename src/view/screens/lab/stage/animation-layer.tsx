@@ -1,0 +1,92 @@
+/** What is drawn anew in every frame: the rings of the timers, and the messages on their wires. */
+import { countdownAt } from '#simulation/lab/moment.ts';
+import { Cross } from '#view/ui/drawing/shapes.tsx';
+import type { LabModel } from '../lab-model.ts';
+import { useMovingMoment } from '../use-frames.ts';
+import { messagesAt, pillSize, type DrawnMessage } from './drawn-messages.ts';
+import { MessageShape } from './message-shape.tsx';
+import type { NodeLook } from './node-appearance.ts';
+import { along, degreesOf, outline, RIM, wirePath, type StageRoom } from '#view/figures/stage/stage-geometry.ts';
+import styles from './lab-stage.module.css';
+
+interface MovingProps {
+  readonly model: LabModel;
+  readonly looks: readonly NodeLook[];
+  readonly room: StageRoom;
+  readonly onMessage: (key: string) => void;
+}
+
+export function Moving({ model, looks, room, onMessage }: MovingProps) {
+  const moment = useMovingMoment(model);
+  // Another cluster may have been put on the board since the looks were made.
+  if (moment?.world.nodes.length !== looks.length) return null;
+  const messages = messagesAt(moment, looks, room, !model.isPlaying.value && !model.isQuiet.value);
+  // Labels are drawn last, so that no envelope covers them.
+  const stacked = messages.toReversed().sort((one, other) => Number(one.label !== null) - Number(other.label !== null));
+  return (
+    <>
+      {looks.map(({ node, place, hue }) => {
+        const share = countdownAt(moment, node)?.share ?? 0;
+        return (
+          share > 0 && (
+            <path
+              key={node}
+              class={styles.timer}
+              data-hue={hue}
+              d={outline(place, RIM - 1)}
+              pathLength={1}
+              stroke-dasharray={`${share.toFixed(3)} 2`}
+            />
+          )
+        );
+      })}
+      {messages.map(
+        ({ key, kind, from, to, state }) =>
+          (kind !== 'routine' || state === 'cause') && <Wire key={`wire ${key}`} from={from} to={to} state={state} />,
+      )}
+      {stacked.map(({ key, kind, at, label, state }) => {
+        const [width] = pillSize(label ?? '');
+        return (
+          <g
+            key={key}
+            class={styles.message}
+            data-message={kind}
+            data-state={state}
+            transform={`translate(${at.join(' ')})`}
+            onClick={state === 'cause' || state === 'lost' ? undefined : () => onMessage(key)}
+          >
+            {label === null ? (
+              <circle class={styles.touch} r={16} />
+            ) : (
+              <rect class={styles.pill} x={-width / 2} y={-10} width={width} height={20} rx={10} />
+            )}
+            <g transform={label === null ? 'scale(0.9)' : `translate(${12 - width / 2} 0) scale(0.75)`}>
+              {state === 'lost' ? <Cross at={[0, 0]} /> : <MessageShape kind={kind} />}
+            </g>
+            {label !== null && <text x={7}>{label}</text>}
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+/** The wire of a lost message ends half-way. */
+function Wire({ from, to, state }: Pick<DrawnMessage, 'from' | 'to' | 'state'>) {
+  if (state === 'lost') {
+    return (
+      <path
+        class={styles.carrying}
+        data-state={state}
+        d={`M${along(from, to, 0).join(' ')}L${along(from, to, 0.5).join(' ')}`}
+      />
+    );
+  }
+  const degrees = degreesOf(from.at, to.at);
+  return (
+    <g class={styles.carrying} data-state={state}>
+      <path d={wirePath(from, to)} />
+      <path d="M-6-4L0 0l-6 4" transform={`translate(${along(from, to, 1, [4, 4]).join(' ')}) rotate(${degrees})`} />
+    </g>
+  );
+}

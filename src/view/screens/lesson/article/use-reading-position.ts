@@ -1,0 +1,92 @@
+import { useLayoutEffect } from 'preact/hooks';
+import type { EntryKey, NavigationService } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { afterLayout } from '#view/ui/layout/after-layout.ts';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
+import type { LessonModel } from '../lesson-model.ts';
+import type { LessonState, Place } from '../lesson-state.ts';
+import { createPlaceSaver } from './position-saver.ts';
+
+/** The ID of the article that this history entry has shown. */
+const OPENED: EntryKey<string> = { name: 'wasArticleOpened' };
+
+/** Scrolling less than this after arriving is only a nudge. */
+const READING_ON_PX = 100;
+
+/**
+ * Opens the article at the linked block or the saved heading, and then tells the model which part is being read. It
+ * waits for the answers and notes, because they change the height of what's above.
+ */
+export function useReadingPlace(model: LessonModel, isLoaded: boolean): void {
+  const { navigation } = useServices();
+  useLayoutEffect(() => {
+    if (!isLoaded) return undefined;
+    let stop = afterLayout(() => {
+      if (openAtPlace(model.state.value, navigation)) model.scrollToPart(partInView());
+      stop = followScrolling(model, navigation);
+    });
+    return () => stop();
+  }, [isLoaded]);
+}
+
+/** Returns whether it has scrolled to a link's target. */
+function openAtPlace({ at, isMoved }: LessonState, navigation: NavigationService): boolean {
+  const linked = document.getElementById(navigation.address().fragment);
+  const isReturn = !isMoved && navigation.entryState(OPENED) !== undefined;
+  // The router or the browser has restored the exact position, or the reader didn't wait for the app to start.
+  const isPlaced = isReturn ? linked !== null || partInView() === at : !isMoved && !linked;
+  if (isPlaced && (scrollY > 0 || document.activeElement?.closest('[data-option]'))) return false;
+  const target = linked ?? headingOf(at);
+  if (target) target.scrollIntoView({ block: 'start' });
+  else scrollTo(0, 0);
+  // The router only restores a position if nothing but the title has the focus.
+  moveFocus((isReturn ? null : target) ?? document.querySelector<HTMLElement>('[data-article] h1'));
+  return linked !== null;
+}
+
+function followScrolling(model: LessonModel, navigation: NavigationService): () => void {
+  const { id } = model.state.value.section;
+  const saver = createPlaceSaver(model.readPart);
+  let { fragment } = navigation.address();
+  let hasReadOn = watchArrival(fragment);
+  const markEntry = (): void => navigation.setEntryState(OPENED, id);
+  const scroll = (): void => {
+    // After Back, the browser can scroll to the other page's position while the article is still shown.
+    if (navigation.entryState(OPENED) !== id) return;
+    const { at, questions } = model.state.value;
+    const part = partInView();
+    const isJump = navigation.address().fragment !== fragment;
+    // A reload shouldn't return to a link's target once the reader has moved on. Back needs the fragment to reopen a question.
+    if (!isJump && part !== at && !questions) navigation.rewriteAddress({ fragment: '' });
+    ({ fragment } = navigation.address());
+    if (isJump) hasReadOn = watchArrival(fragment);
+    model.scrollToPart(part);
+    saver.note(hasReadOn() ? part : null);
+  };
+  markEntry();
+  const stops = [navigation.onAddressChange(markEntry), onWindowEvents({ scroll }), saver.stop];
+  return () => {
+    for (const stop of stops) stop();
+  };
+}
+
+/**
+ * Returns a test of whether the reader has left the spot where they are now. It watches an element, because the scroll
+ * position also changes when the text above reflows.
+ */
+function watchArrival(fragment: string): () => boolean {
+  const landmark = document.getElementById(fragment) ?? headingOf(partInView()) ?? document.body;
+  const { top } = landmark.getBoundingClientRect();
+  let hasLeft = false;
+  return () => (hasLeft ||= Math.abs(landmark.getBoundingClientRect().top - top) >= READING_ON_PX);
+}
+
+const headingOf = (part: Place): HTMLElement | null => document.querySelector(`[data-heading="${part}"]`);
+
+/** The last part whose heading is above the middle of the window. The opening question is part 0. */
+function partInView(): number {
+  const headings = [...document.querySelectorAll<HTMLElement>('[data-heading]')];
+  const heading = headings.findLast((each) => each.getBoundingClientRect().top < innerHeight / 2);
+  return Number(heading?.dataset['heading'] ?? 0);
+}

@@ -1,0 +1,39 @@
+import type { VNode } from 'preact';
+import { QuestionBanner } from '#view/features/questions/question-banner.tsx';
+import { QuestionsTable } from '#view/features/questions/questions-table.tsx';
+import { KeyCard } from '#view/features/reading/key-concept-card.tsx';
+import { conceptsEnding, type LessonData } from './lesson-positions.ts';
+
+/** The questions to ask that a section hands over, or all of them at the close of the course. */
+export function HandedOver({ content: { questions, summary }, section }: LessonData): VNode {
+  if (summary.deeper.some(({ id, isClosing }) => isClosing && id === section.id)) {
+    return <QuestionsTable questions={questions} />;
+  }
+  return (
+    <>
+      {questions
+        .filter((question) => question.section === section.id)
+        .map((question) => (
+          <QuestionBanner key={question.id} question={question} isExplained />
+        ))}
+    </>
+  );
+}
+
+/** The first card carries the question that the section hands over in place of its own, so that each question appears once. */
+export function EndingCards(lesson: LessonData): VNode {
+  const questions = lesson.content.questions.filter(({ section }) => section === lesson.section.id);
+  return (
+    <>
+      {conceptsEnding(lesson).map((concept, index) => (
+        <KeyCard
+          key={concept.id}
+          concept={concept}
+          questions={index === 0 ? questions : []}
+          heading={index === 0 ? 'h1' : 'h2'}
+          isEnding
+        />
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { Drawings, SectionSummary, TrackIndex } from '#content/compiled.ts';
+import type { Track } from '#content/track.ts';
+import { isAddedSince } from '#study/progress/course/familiarity.ts';
+import { finishingPass } from '#study/progress/course/standing.ts';
+import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { Tile } from '#view/ui/drawing/tile.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Rows } from '#view/features/page/collapsible-row.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
+import { useWatched } from '#view/features/page/screen-model.ts';
+import type { Screen } from '#view/features/page/screen.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { useDay } from '#view/features/day/use-day.ts';
+import { WayOnFoot, wayThroughCourse } from '#view/features/day/next-action.tsx';
+import { CourseRecord } from './course-record.tsx';
+import { unreadSections } from './unread-sections.ts';
+import { createYouModel } from './progress-model.ts';
+import { FINISHED, readingWords } from './progress-text.ts';
+
+interface RecordData {
+  readonly index: TrackIndex;
+  readonly track: Track;
+  readonly drawings: Drawings;
+}
+
+const TITLE = 'Course record';
+/** There are more only if more sections than this were added. */
+const USUAL_OFFERS = 3;
+
+/** The record to print, and what a learner sees on passing the last check. */
+export const courseRecordScreen: Screen<RecordData> = {
+  load: async (_params, content) => {
+    const [index, { track }, drawings] = await Promise.all([content.track(), content.front(), content.drawings()]);
+    return { index, track, drawings };
+  },
+  title: () => TITLE,
+  View: CourseRecordView,
+};
+
+/** The same page at the address that the last pass leads to. */
+export const courseEndScreen: Screen<RecordData> = { ...courseRecordScreen, title: () => 'Course complete' };
+
+function CourseRecordView({ data }: { readonly data: RecordData }) {
+  const model = useWatched(createYouModel);
+  const [name, setName] = useState('');
+  const state = model.state.value;
+  const pass = state && finishingPass(state);
+  const day = useDay();
+  return (
+    <div class="page" data-columns>
+      <div data-print="no">
+        <PageHeader title={TITLE} back={{ path: '/you/', name: 'Progress' }} />
+      </div>
+      <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
+      {state && (
+        <CourseRecord {...data} state={state} name={name}>
+          {pass && <Offers {...data} sections={state.sections} pass={pass} />}
+          <section class="stack roomy" data-print="no">
+            <h2>Print</h2>
+            <label class="field">
+              <span class="quiet">Name on the record (optional)</span>
+              <input autocomplete="name" value={name} onInput={({ currentTarget }) => setName(currentTarget.value)} />
+            </label>
+            <Button onClick={() => print()}>Print or save as PDF</Button>
+          </section>
+        </CourseRecord>
+      )}
+      {pass && day && <WayOnFoot day={day} way={wayThroughCourse(day)} />}
+    </div>
+  );
+}
+
+interface OffersProps extends RecordData {
+  readonly sections: readonly SectionRow[];
+  /** The attempt that finished the course. This page stands in for its result. */
+  readonly pass: CheckRow;
+}
+
+function Offers({ index: { modules }, drawings, sections, pass }: OffersProps) {
+  const finishedAt = pass.result?.at ?? 0;
+  const score = `${pass.result?.right} of ${pass.result?.of}`;
+  const reading = readingWords(modules, sections);
+  useEffect(() => announce(`${FINISHED}. ${reading} You passed check ${pass.module} with ${score}.`), []);
+  const offers = unreadSections(modules, sections, finishedAt).filter(
+    ({ section }, index) => index < USUAL_OFFERS || isAddedSince(section, finishedAt),
+  );
+  const noteOn = (section: SectionSummary): string | undefined => {
+    if (sections.some((row) => row.section === section.id && row.screen > 0)) return 'In progress';
+    return isAddedSince(section, finishedAt) ? 'Added since you finished' : undefined;
+  };
+  return (
+    <section class="stack" data-print="no">
+      <h2>{offers.length > 0 ? 'New to you' : 'Keep it fresh'}</h2>
+      {offers.map(({ module, section, isDeeper }) => (
+        <Tile
+          key={section.id}
+          href={href(`/learn/${module.id}/${section.id}/`)}
+          hue={module.hue}
+          picture={<DrawingView drawing={drawings[`section:${section.id}`]} isDecorative />}
+          kicker={`${module.id} · ${isDeeper ? 'Go deeper · ' : ''}${section.minutes} min`}
+          title={section.title}
+          note={noteOn(section)}
+        />
+      ))}
+      {offers.length === 0 && (
+        <Rows>
+          <LinkRow href={href('/practise/')}>Practise what you know</LinkRow>
+        </Rows>
+      )}
+    </section>
+  );
+}

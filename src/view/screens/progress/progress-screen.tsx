@@ -1,0 +1,198 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { counted } from '#base/plural.ts';
+import type { PuzzleSummary, TrackIndex } from '#content/compiled.ts';
+import type { Track } from '#content/track.ts';
+import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Rail } from '#view/ui/charts/progress-bar.tsx';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { useNotes } from '#view/features/notes/use-notes.ts';
+import { FoldRow, Rows } from '#view/features/page/collapsible-row.tsx';
+import { useWatched } from '#view/features/page/screen-model.ts';
+import type { Screen } from '#view/features/page/screen.ts';
+import { YouPage } from '#view/features/page/progress-tab-page.tsx';
+import { OnPaper } from '#view/features/print/print-only.tsx';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { begunRows } from '#study/progress/memory/concept-level.ts';
+import { nextStep } from '#study/progress/course/next-step.ts';
+import { formatPuzzleCount } from '#view/features/formatting/puzzle-count.ts';
+import { noStanding } from '#study/progress/course/standing.ts';
+import { CourseRing } from './course-ring.tsx';
+import { ModuleCards } from './module-cards.tsx';
+import { ReviewsRow } from './reviews-row.tsx';
+import { StudyCalendar } from './study-calendar.tsx';
+import { SuggestionCard } from './suggestion-card.tsx';
+import { stepSuggestion, suggestionOf } from './suggestion.ts';
+import { createYouModel, type YouState } from './progress-model.ts';
+import styles from './progress-screen.module.css';
+import {
+  courseWords,
+  type Headline,
+  finishedWords,
+  levelsNote,
+  ownCardsBegun,
+  ownCardsWords,
+} from './progress-text.ts';
+
+const loadOpenChoices = async () => (await import('#view/features/writing/conflict-list.tsx')).OpenChoices;
+const loadCourseRecord = async () => (await import('./course-record.tsx')).CourseRecord;
+
+interface YouData {
+  readonly index: TrackIndex;
+  readonly track: Track;
+  readonly puzzles: readonly PuzzleSummary[];
+}
+
+export const youScreen: Screen<YouData> = {
+  load: async (_params, content) => {
+    const [index, { track }, list] = await Promise.all([
+      content.track(),
+      content.front(),
+      content.puzzles().catch(nullIfUnavailable),
+    ]);
+    return { index, track, puzzles: list?.puzzles ?? [] };
+  },
+  title: () => 'Progress',
+  View: YouView,
+};
+
+/** The learner's progress. The prerendered page has the empty modules and no personal data. */
+function YouView({ data }: { readonly data: YouData }) {
+  const services = useServices();
+  const model = useWatched(createYouModel);
+  const state = model.state.value;
+  const { notes } = useNotes();
+  useEffect(() => {
+    // Settings used to be on this page, and bookmarks or an older service worker may still lead here.
+    const { query, fragment } = services.navigation.address();
+    const ending = query + (fragment && `#${fragment}`);
+    if (/received=|#(settings|backup|about)$/.test(ending)) services.navigation.replace(`/you/settings/${ending}`);
+    // The modules only reach their place once the log has been read.
+    if (fragment === 'remembered') document.getElementById(fragment)?.scrollIntoView();
+  }, [state === null]);
+  return (
+    <>
+      <YouPage title="Progress" notice={<StorageNotice error={model.error.value} onRetry={() => void model.load()} />}>
+        {state ? (
+          <Progress {...data} state={state} notes={notes?.length ?? 0} />
+        ) : (
+          <div class={`${styles.progress} ${styles.loading}`}>
+            <CourseProgress index={data.index} />
+          </div>
+        )}
+      </YouPage>
+      {state && <OnPaper load={loadCourseRecord} props={{ ...data, state, name: '' }} />}
+    </>
+  );
+}
+
+/** A learner with only their own cards sees those instead of the course. */
+function Progress({ index, puzzles, state, notes }: YouData & { readonly state: YouState; readonly notes: number }) {
+  const { collection, sections, checks, isCoursePassed, today } = state;
+  const hasCourse =
+    sections.length + checks.length + (collection ? begunRows(collection.deck.cards, collection.rows).length : 0) > 0;
+  const own = !hasCourse && collection !== null && collection.ownCards.length > 0 ? collection : null;
+  return (
+    <div class={styles.progress}>
+      {own ? (
+        <div id="remembered" class={`stack loose ${styles.own}`} data-hue={index.modules[0]?.hue}>
+          <Lead words={ownCardsWords(own)} />
+          <Rail value={ownCardsBegun(own) / own.ownCards.length} />
+        </div>
+      ) : (
+        <CourseProgress index={index} state={state} />
+      )}
+      <AnotherLook looks={state.looks} trouble={state.trouble} />
+      <Deferred load={loadOpenChoices} props={{}} />
+      <div class={`${styles.pair} ${styles.records}`}>
+        <StudyCalendar days={state.days} today={today} />
+        <Rows>
+          {!import.meta.env.WITHOUT_LAB && puzzles.length > 0 && (
+            <LinkRow href={href('/puzzles/')} end={formatPuzzleCount(puzzles, state.puzzles)}>
+              Puzzles
+            </LinkRow>
+          )}
+          <LinkRow href={href('/you/record/')} end={isCoursePassed ? 'finished' : undefined}>
+            Course record
+          </LinkRow>
+          {collection && <ReviewsRow collection={collection} />}
+          {notes > 0 && (
+            <LinkRow href={href('/you/notes/')} end={notes}>
+              Your notes and bookmarks
+            </LinkRow>
+          )}
+        </Rows>
+      </div>
+    </div>
+  );
+}
+
+/** Without a state, it shows what a new learner sees, so nothing moves when their empty log arrives. */
+function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly state?: YouState }) {
+  const { modules } = index;
+  const standing = state ?? noStanding;
+  const levels = state ? state.levels : new Map<string, never>();
+  const step = state ? state.day.plan.step : nextStep(modules, standing);
+  const fading = [...(levels?.values() ?? [])].filter(({ isFading }) => isFading).length;
+  const suggestion = state ? suggestionOf(state.day, fading) : step && stepSuggestion(step, standing);
+  const upNext = suggestion?.step?.module.id === step?.module.id ? null : step;
+  return (
+    <>
+      <div class={`${styles.pair} ${styles.top}`}>
+        <Lead
+          words={standing.isCoursePassed ? finishedWords(levels, index, step !== null) : courseWords(modules, standing)}
+        >
+          <CourseRing modules={modules} standing={standing} />
+        </Lead>
+        <SuggestionCard suggestion={suggestion} day={state?.day} fading={fading} />
+      </div>
+      <section id="remembered">
+        <h2 class="hidden-text">Modules and concepts</h2>
+        <ModuleCards {...{ index, standing, levels, upNext }} />
+        {index.keyConcepts.length > 0 && <p class={`quiet ${styles.levels}`}>{levelsNote(levels)}</p>}
+      </section>
+    </>
+  );
+}
+
+function Lead({
+  words: [first, second],
+  children,
+}: {
+  readonly words: Headline;
+  readonly children?: ComponentChildren;
+}) {
+  return (
+    <div class={styles.lead}>
+      {children}
+      <div>
+        <h2>{first}</h2>
+        {second && <p class="quiet">{second}</p>}
+      </div>
+    </div>
+  );
+}
+
+function AnotherLook({ looks, trouble }: Pick<YouState, 'looks' | 'trouble'>) {
+  const part = looks.length < trouble.length ? `${looks.length} of ` : '';
+  if (looks.length === 0) return null;
+  return (
+    <Rows>
+      <FoldRow title="Worth another look" end={part + counted(trouble.length, 'question')}>
+        <div class={styles.looks}>
+          <Rows>
+            {looks.map(({ name, reason, path }) => (
+              <LinkRow key={name} href={href(path)}>
+                <span class={styles.question}>{name} </span>
+                <span class="quiet">{reason}</span>
+              </LinkRow>
+            ))}
+          </Rows>
+        </div>
+      </FoldRow>
+    </Rows>
+  );
+}

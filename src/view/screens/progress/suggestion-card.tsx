@@ -1,0 +1,55 @@
+import type { VNode } from 'preact';
+import { counted } from '#base/plural.ts';
+import type { Day } from '#study/planner/day-overview.ts';
+import type { ModuleSummary } from '#content/compiled.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { comingWords, moreDueWords } from '#view/features/day/outlook-text.ts';
+import styles from './suggestion-card.module.css';
+import type { Suggestion } from './suggestion.ts';
+
+interface SuggestionCardProps {
+  readonly suggestion: Suggestion | null;
+  /** `undefined` until the log has been read. */
+  readonly day: Day | undefined;
+  /** How many concepts are fading. */
+  readonly fading: number;
+}
+
+/** Once the day is done, the card says so, and its button is only an offer. */
+export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps): VNode | null {
+  if (!suggestion && !day?.isDone) return null;
+  return (
+    <section class={`lines ${styles.card}`} aria-label="What to do next" data-hue={moduleOf(suggestion, day)?.hue}>
+      {day?.isDone && (
+        <div class={styles.done}>
+          <Icon name="check" />
+          <b>Done for today </b>
+          {day.left.due > 0 && <p class="quiet">{moreDueWords(day.left.due)}</p>}
+          {!suggestion?.step && day.collection && <p class="quiet">{comingWords(day.collection)}</p>}
+        </div>
+      )}
+      {suggestion && (
+        <div class={styles.suggestion}>
+          <div>
+            {!suggestion.isWarning && <p class="kicker">{suggestion.redoIn ? 'Worth redoing' : 'Up next'} </p>}
+            <h2 data-warning={suggestion.isWarning}>{suggestion.title} </h2>
+            <p class="quiet">{suggestion.note} </p>
+          </div>
+          <Button variant={day?.isDone ? 'plain' : 'go'} href={href(suggestion.path)}>
+            {suggestion.label}
+          </Button>
+        </div>
+      )}
+      {fading > 0 && !suggestion?.isWarning && (
+        <p class={`quiet ${styles.fading}`}>
+          {counted(fading, 'concept is', 'concepts are')} still fading, and will recover as you recall the cards.
+        </p>
+      )}
+    </section>
+  );
+}
+
+const moduleOf = (suggestion: Suggestion | null, day: Day | undefined): ModuleSummary | undefined =>
+  suggestion?.redoIn ?? (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);

@@ -1,0 +1,47 @@
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { useFocus } from '#view/ui/layout/focus.ts';
+import { BoardFoot } from './board-footer.tsx';
+import styles from './claim-stage.module.css';
+import { Goal } from './round-goal.tsx';
+import type { StageProps } from './stage-props.ts';
+import { PlayedRun } from './run-playback.tsx';
+import { roundTelling } from './timeline-options.ts';
+
+interface GoodTryProps extends StageProps {
+  /** Goes on to the question, which happens by itself when the try has played to its end. */
+  readonly onWatched: () => void;
+}
+
+/** Plays the round's good try in place of the player's board. */
+export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched }: GoodTryProps) {
+  const run = useFocus<HTMLDivElement>(true);
+  useShortcuts({ Escape: onWatched });
+  return (
+    <>
+      <Goal round={round} note="Here’s an example attempt." />
+      <div
+        class={styles.played}
+        data-diagram="board"
+        ref={run}
+        role="group"
+        aria-label="Example attempt, followed by a question"
+      >
+        <PlayedRun
+          game={game}
+          path={nearMissOf(game, round)}
+          given={start.length}
+          title="Moves in this attempt"
+          marks={undefined}
+          evidence={round.claim?.evidence}
+          telling={roundTelling(model.puzzle, round)}
+          onPlayedOut={onWatched}
+        />
+      </div>
+      <BoardFoot>
+        <Button onClick={onWatched}>Go to the question</Button>
+      </BoardFoot>
+    </>
+  );
+}

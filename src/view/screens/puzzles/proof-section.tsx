@@ -1,0 +1,86 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { ProvenRound } from '#content/compiled.ts';
+import { StopButton } from '#view/figures/proof/proof-panel.tsx';
+import { formattedCount } from '#view/figures/proof/proof-text.ts';
+import { useProof } from '#view/figures/proof/use-proof.ts';
+import { MOST_STATES } from '#simulation/puzzles/prove.ts';
+import type { ProofOutcome } from '#device/services/simulation/search-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { caveat, proofWords } from './puzzle-messages.ts';
+import styles from './round-details.module.css';
+
+interface ProofProps {
+  readonly round: Pick<ProvenRound, 'truth' | 'system' | 'goal'>;
+  /** What the search looks for, in words. */
+  readonly sought?: string;
+  /** Whether this device begins to repeat the proof at once. */
+  readonly isStarted: boolean;
+}
+
+/** The proof as it was written down, and the same search again on this device. */
+export function Proof({ round, sought = 'the goal', isStarted }: ProofProps) {
+  const { truth, system, goal } = round;
+  const { searches } = useServices();
+  const { proof, start, stop } = useProof<ProofOutcome>(
+    (options) => searches.prove({ system, goal, limit: MOST_STATES }, options),
+    (outcome, seen) => proofWords(outcome, seen, sought),
+  );
+  const startButton = useRef<HTMLElement>(null);
+  const isRunning = proof.kind === 'running';
+  useEffect(() => {
+    if (isStarted) void start();
+  }, [isStarted]);
+  return (
+    <section class="stack" aria-busy={isRunning} aria-labelledby="proof">
+      <h2 id="proof">Proof</h2>
+      <Certificate truth={truth} sought={sought} />
+      {isRunning && (
+        <>
+          <progress class={styles.progress} max={truth.states} value={proof.states} aria-label="States searched" />
+          <p class="quiet">
+            Rechecking on this device: {formattedCount(proof.states, 'position')} so far, up to{' '}
+            {formattedCount(proof.depth, 'move')} from the start.
+          </p>
+        </>
+      )}
+      {proof.kind === 'ended' && (
+        <p class={styles.verdict}>
+          {proofWords(proof.outcome, proof.seen, sought)}
+          {proof.outcome.kind === 'impossible' &&
+            truth.kind === 'impossible' &&
+            proof.outcome.digest !== truth.digest &&
+            ' But these positions don’t match the proof above.'}
+        </p>
+      )}
+      <div class="buttons">
+        <Button isOff={isRunning} onClick={() => void start()} elementRef={startButton}>
+          {proof.kind === 'ended' ? 'Prove it again' : 'Prove it on this device'}
+        </Button>
+        {isRunning && <StopButton onClick={stop} next={startButton} />}
+      </div>
+      <p class="quiet">{caveat}</p>
+    </section>
+  );
+}
+
+function Certificate({ truth, sought }: { readonly truth: ProvenRound['truth']; readonly sought: string }) {
+  if (truth.kind === 'possible') {
+    return (
+      <p>
+        The solver tried every one-move sequence, then every two-move sequence, and so on. After{' '}
+        {formattedCount(truth.states, 'position')} it reached {sought} in {formattedCount(truth.par, 'move')}, so
+        there’s no shorter solution.
+      </p>
+    );
+  }
+  return (
+    <>
+      <p>
+        The solver tried every move in every position. It found {formattedCount(truth.states, 'position')}, up to{' '}
+        {formattedCount(truth.depth, 'move')} from the start, and {sought} isn’t among them.
+      </p>
+      <p class="quiet">Search limits: {truth.bounds.join(', ')}.</p>
+    </>
+  );
+}

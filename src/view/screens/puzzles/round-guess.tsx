@@ -1,0 +1,80 @@
+import type { VNode } from 'preact';
+import type { ProvenRound } from '#content/compiled.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { AnsweredOptions } from '#view/ui/answers/answered-options.tsx';
+import { TryList } from '#view/ui/answers/answer-buttons.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { plainText } from '#content/text/markup.ts';
+import { useCollection } from '#view/features/memory/use-collection.ts';
+import { whenAskedAgain } from '#study/planner/return-days.ts';
+import { focusGoal } from './round-goal.tsx';
+import styles from './round-guess.module.css';
+import type { StageProps } from './stage-props.ts';
+
+interface GuessLineProps {
+  readonly round: ProvenRound;
+  readonly onOpen: () => void;
+}
+
+/** Offers a guess below the goal, with its whole question. */
+export const GuessLine = ({ round, onOpen }: GuessLineProps): VNode => (
+  <button type="button" class={styles.guessLine} onClick={onOpen}>
+    <span>
+      <b>Guess first</b> {plainText(round.prediction.prompt)}
+    </span>
+    <Icon name="chevron" />
+  </button>
+);
+
+interface GuessDialogProps extends StageProps {
+  readonly isOpen: boolean;
+  readonly onClose: () => void;
+}
+
+export function GuessDialog({ model, roundInPlay: { round }, isOpen, onClose }: GuessDialogProps): VNode {
+  const { prompt, options } = round.prediction;
+  const keep = (chosen: string): void => {
+    model.predict(chosen);
+    announce('Guess saved. You’ll find out at the end.');
+    // The button that opened the dialog is gone by then, so the focus has nothing to return to.
+    requestAnimationFrame(focusGoal);
+  };
+  return (
+    <Dialog title="Your guess" isOpen={isOpen} onClose={onClose}>
+      <p class={styles.question}>
+        {round.change !== undefined && <Prose text={`${round.change} `} />}
+        <Prose as="strong" text={prompt} />
+      </p>
+      <TryList options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))} onTap={keep} />
+      <p class="quiet">You’ll find out at the end of the round.</p>
+    </Dialog>
+  );
+}
+
+/** What became of the guess, if the player made one. */
+export function GuessVerdict({ model }: Pick<StageProps, 'model'>) {
+  const { round, prediction } = model.state.value;
+  const option = round.prediction.options.find(({ id }) => id === prediction?.choice);
+  if (!prediction || !option) return null;
+  const { id } = option;
+  const text = (
+    <>
+      <b>Your guess:</b> <Prose text={option.text} />
+    </>
+  );
+  const why = !prediction.isRight && (
+    <>
+      <Prose text={option.why} />
+      <CardReturn card={model.card} />
+    </>
+  );
+  return <AnsweredOptions options={[{ id, text, why }]} chosen={[id]} right={prediction.isRight ? [id] : []} />;
+}
+
+function CardReturn({ card }: { readonly card: string }) {
+  const collection = useCollection();
+  const when = collection && whenAskedAgain(collection, card);
+  return when ? <> A card about this comes back {when}.</> : null;
+}

@@ -1,0 +1,55 @@
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { listed } from '#base/format-list.ts';
+import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import { plainText } from '#content/text/markup.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { isAtStart } from '#simulation/puzzles/attempt.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import css from './play-stage.module.css';
+import type { PuzzleModel } from './puzzle-model.ts';
+import styles from './puzzle-screen.module.css';
+import { mainRounds } from './round-to-open.ts';
+import { MAY_BE_IMPOSSIBLE } from './round-messages.ts';
+import type { StageProps } from './stage-props.ts';
+
+/** What a player needs to know before the goal makes sense. */
+export function Situation({ model }: Pick<StageProps, 'model'>): VNode {
+  const { round, arrival } = model.state.value;
+  return (
+    <div class={classNames(styles.told, css.situation)} role="note" aria-label="Situation" data-situation>
+      {arrival?.round === round && arrival.skipsLesson && (
+        <p class={css.skipped}>{skippedWords(model.puzzle, round)}</p>
+      )}
+      {chooseTexts(model).map((text) => (
+        <Prose key={text} as="p" text={text} />
+      ))}
+    </div>
+  );
+}
+
+/** A round opens with the focus on the puzzle's title or on the goal, so screen readers are told the rest. */
+export function useSpokenOpening({ model, roundInPlay, attempt }: StageProps): void {
+  useEffect(() => {
+    if (!isAtStart(roundInPlay, attempt)) return;
+    const goal = document.activeElement?.closest('[data-goal]') ? [] : [`Goal: ${roundInPlay.round.ask}`];
+    announce([...chooseTexts(model), ...goal, MAY_BE_IMPOSSIBLE].map((text) => plainText(text)).join(' '));
+  }, []);
+}
+
+/** Whoever arrives at a later round hasn't read the earlier ones, so a change alone would mean nothing. */
+function chooseTexts({ puzzle: { intro, story }, state }: PuzzleModel): readonly string[] {
+  const { round, arrival } = state.value;
+  const { change, rules } = round;
+  if (change !== undefined) return arrival?.round === round ? [...story, rules ?? change] : [change];
+  return intro === undefined ? [...story, ...(rules === undefined ? [] : [rules])] : [intro];
+}
+
+function skippedWords({ rounds }: ProvenPuzzle, round: ProvenRound): string {
+  const main = mainRounds(rounds);
+  const covered = main
+    .slice(0, main.indexOf(round))
+    .flatMap(({ isInLesson }, index) => (isInLesson ? `${index + 1}` : []));
+  return `The lesson already covered ${covered.length > 1 ? 'rounds' : 'round'} ${listed(covered)}.`;
+}

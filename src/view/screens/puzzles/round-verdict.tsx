@@ -1,0 +1,26 @@
+import type { ComponentChildren } from 'preact';
+import { useFocus } from '#view/ui/layout/focus.ts';
+import { Feedback } from './feedback-box.tsx';
+
+interface VerdictProps {
+  readonly title: string;
+  readonly isRight?: boolean;
+  /** Whether it is right, but no cause for praise. */
+  readonly isPlain?: boolean;
+  /** The id of the words that a screen reader says after the title. */
+  readonly describedBy?: string;
+  readonly children: ComponentChildren;
+}
+
+/** Takes the place of the goal when a round or an attack is over, and gets the focus. */
+export function Verdict({ title, isRight = true, isPlain = false, describedBy, children }: VerdictProps) {
+  const heading = useFocus<HTMLHeadingElement>();
+  return (
+    <Feedback isRight={isPlain ? undefined : isRight}>
+      <h2 ref={heading} tabIndex={-1} aria-describedby={describedBy}>
+        {title}
+      </h2>
+      <p>{children}</p>
+    </Feedback>
+  );
+}

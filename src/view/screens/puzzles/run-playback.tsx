@@ -1,0 +1,117 @@
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { failed } from '#base/result.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
+import { PlayerButtons } from '#view/figures/player/player-buttons.tsx';
+import type { MovePath } from '#simulation/puzzles/play.ts';
+import { boardOfReplay } from '#view/figures/play/replay-board.ts';
+import type { BoardMarking, Marks } from '#view/figures/play/marks.ts';
+import { Board } from '#view/figures/stage/board.tsx';
+import { sceneryOfGame } from '#view/figures/stage/scenery.ts';
+import type { Game, GameResult } from '#simulation/puzzles/game.ts';
+import { loadGame } from '#simulation/puzzles/load-game.ts';
+import { replayAll, type Replay } from '#simulation/simulator/replay.ts';
+import { lastMoveWords } from '#view/figures/play/describe-last-move.ts';
+import styles from './round-details.module.css';
+import { finalBoard } from '#view/figures/play/final-board.ts';
+import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { TimelineOfRun } from '#view/figures/timeline/replay-timeline.tsx';
+import type { PuzzleTelling } from './timeline-options.ts';
+import type { BoardState } from '#simulation/simulator/board.ts';
+
+interface RunProps {
+  readonly path: MovePath;
+  readonly marks: Marks | undefined;
+  /** Names the waiting messages that its end still draws. */
+  readonly evidence?: readonly string[] | undefined;
+  readonly telling: PuzzleTelling;
+  /** What a screen reader calls the run. */
+  readonly title?: string;
+  /** How many moves are already made when it begins to play. */
+  readonly given?: number;
+  /** Called when the run has played to its end, but not when the player has stepped there. */
+  readonly onPlayedOut?: () => void;
+  /** Whether a wide screen gives the run the panel beside the words. */
+  readonly isDiagram?: true;
+}
+
+/** Plays a stored run, move by move. */
+export function StoredRun({ system, ...run }: RunProps & { readonly system: PuzzleSystem }) {
+  const [loaded, setLoaded] = useState<GameResult | null>(null);
+  useEffect(() => {
+    const lost = () => failed({ path: 'protocol', reason: 'its code couldn’t be loaded' });
+    void loadGame(system).catch(lost).then(setLoaded);
+  }, []);
+  if (loaded === null) return null;
+  return loaded.ok ? (
+    <PlayedRun game={loaded.value} {...run} isDiagram />
+  ) : (
+    <p>This run can’t be shown: {loaded.error.reason}.</p>
+  );
+}
+
+export function PlayedRun({
+  game,
+  path,
+  marks = [],
+  evidence,
+  telling,
+  title = 'The attack',
+  given = 0,
+  onPlayedOut,
+  isDiagram,
+}: RunProps & { readonly game: Game }) {
+  const player = useRunPlayer(path.length, given);
+  const { until, isPlaying, isAtEnd } = player;
+  const replay = useMemo(() => replayAll(game.system, path.slice(0, until)).replay, [until]);
+  const marking: BoardMarking | undefined = isAtEnd ? { pieces: marks, meaning: 'broken' } : undefined;
+  useLayoutEffect(() => {
+    if (isAtEnd) return;
+    if (!matchMedia('(prefers-reduced-motion: reduce)').matches) player.play();
+    // A timeline needs no motion, because its end shows every move.
+    else if (hasTimeline(game)) player.seek(path.length);
+  }, []);
+  useLayoutEffect(() => {
+    if (isPlaying && isAtEnd) onPlayedOut?.();
+  }, [isPlaying, isAtEnd]);
+  return (
+    <>
+      <div class={styles.stepper} role="group" aria-label={title}>
+        <p aria-live={isPlaying ? 'off' : 'polite'}>
+          <b>{until === 0 ? 'The start' : `Move ${until} of ${path.length}:`}</b>{' '}
+          {until > 0 && `${lastMoveWords(game, replay)}.`}
+        </p>
+        <PlayerButtons player={player} />
+      </div>
+      <div class={styles.attack} data-diagram={isDiagram && 'board'}>
+        {hasTimeline(game) ? (
+          <TimelineOfRun
+            {...{ game, replay, telling }}
+            ending={marking && { state: lastBoard(game, replay, evidence), marks: marking }}
+            title="The moves so far"
+            scrolls
+          />
+        ) : (
+          <RunOnStage {...{ game, path, replay, telling, marking }} />
+        )}
+      </div>
+    </>
+  );
+}
+
+function lastBoard(game: Game, replay: Replay<unknown, unknown>, evidence: RunProps['evidence']): BoardState {
+  const { state } = finalBoard(game, replay, evidence);
+  return evidence ? state : { ...state, messages: [] };
+}
+
+interface RunOnStageProps extends Pick<RunProps, 'path' | 'telling'> {
+  readonly game: Game;
+  readonly replay: Replay<unknown, unknown>;
+  readonly marking: BoardMarking | undefined;
+}
+
+function RunOnStage({ game, path, replay, telling, marking }: RunOnStageProps) {
+  const scenery = useMemo(() => sceneryOfGame(game, path, telling.hides), [game]);
+  const board = useMemo(() => boardOfReplay(game, replay), [replay]);
+  return <Board {...board} forbidden={[]} scenery={scenery} marks={marking} />;
+}

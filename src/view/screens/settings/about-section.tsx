@@ -1,0 +1,46 @@
+import { useState } from 'preact/hooks';
+import { ReportForm } from '#view/features/cards/report-form.tsx';
+import { useFormDraft } from '#view/features/writing/use-form-draft.ts';
+import { readFirstPaint } from '#device/services/device/first-paint.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
+import { focusNextText, onEnter } from '#view/ui/controls/enter-key.ts';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import { InstallSteps } from '#view/features/saving/install-steps.tsx';
+import { Part } from '#view/features/page/progress-tab-page.tsx';
+
+export function AboutPart() {
+  // The steps depend on the device, so the prerendered page has none.
+  const [hasProgress, setHasProgress] = useState<boolean | null>(null);
+  return (
+    <Part title="About" id="about">
+      <Sheet tone="list">
+        <Disclosure summary="Install Quorum" onToggle={() => setHasProgress(readFirstPaint().isReturning === true)}>
+          {hasProgress !== null && <InstallSteps hasProgress={hasProgress} />}
+        </Disclosure>
+        <LinkRow href={href('/you/sources/')}>Sources and licence</LinkRow>
+        <MistakeReport />
+      </Sheet>
+    </Part>
+  );
+}
+
+/** Reports a mistake in a lesson or in the app. Cards and questions have a button of their own for this. */
+function MistakeReport() {
+  const place = useFormDraft('place of a report', '');
+  return (
+    <Disclosure summary="Report a mistake">
+      <label class="field">
+        <span>Where is it?</span>
+        <input
+          type="text"
+          value={place.value}
+          onInput={(event) => place.change(event.currentTarget.value)}
+          {...onEnter('next', focusNextText)}
+        />
+      </label>
+      <ReportForm subject="in the app" place={place.value} onPassedOn={place.remove} />
+    </Disclosure>
+  );
+}

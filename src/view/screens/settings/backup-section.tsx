@@ -1,0 +1,123 @@
+import { useEffect, useState } from 'preact/hooks';
+import { AddQuestion } from '#view/features/backup/confirm-restore-dialog.tsx';
+import type { BackupModel } from '#view/features/backup/backup-model.ts';
+import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
+import { EarlierCopies } from '#view/features/backup/snapshot-list.tsx';
+import { FileButton } from '#view/features/backup/file-button.tsx';
+import { OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { Deferred } from '#view/ui/layout/deferred.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import type { KeepingModel } from './storage-settings-model.ts';
+import { Part } from '#view/features/page/progress-tab-page.tsx';
+import styles from './settings-screen.module.css';
+
+interface BackupPartProps {
+  readonly model: BackupModel;
+  readonly keeping: KeepingModel;
+}
+
+/** Lets the learner save progress to a file or send it to another device, and restore it. */
+export function BackupPart({ model, keeping }: BackupPartProps) {
+  const { copies, isBusy } = model.state.value;
+  useEffect(() => void model.chooseReceived(), []);
+  return (
+    <Part title="Backup" id="backup">
+      <Sheet tone="list">
+        <div class={`stack roomy ${styles.settings}`}>
+          <p>
+            Without <a href={href('/you/sync/')}>sync</a>, your progress is on this device only.
+          </p>
+          <div class={`buttons even ${styles.backup}`}>
+            <SaveButton model={model} />
+            <FileButton isOff={isBusy} onChoose={(file) => void model.choose(file)}>
+              Restore a backup
+            </FileButton>
+          </div>
+          <BackupOutcome model={model} />
+        </div>
+        {copies.length > 0 && (
+          <Disclosure summary="Earlier copies on this device">
+            <p class="quiet">
+              Quorum makes these copies automatically. Restore one if some of your progress is missing.
+            </p>
+            <EarlierCopies model={model} />
+          </Disclosure>
+        )}
+        <ForOtherPrograms model={keeping} />
+      </Sheet>
+      <AddQuestion model={model} />
+    </Part>
+  );
+}
+
+const canShareFiles = (): boolean =>
+  navigator.canShare?.({ files: [new File([''], 'backup.txt', { type: 'text/plain' })] }) ?? false;
+
+/** Saves a file at once, unless the device can also hand it to another app. Then it asks. */
+function SaveButton({ model }: { readonly model: BackupModel }) {
+  const [isAsking, setAsking] = useState(false);
+  const choose = (way: () => Promise<void>) => () => {
+    setAsking(false);
+    void way();
+  };
+  return (
+    <>
+      <Button
+        variant="go"
+        isOff={model.state.value.isBusy}
+        onClick={() => (canShareFiles() ? setAsking(true) : void model.save())}
+      >
+        Save a backup
+      </Button>
+      <Dialog title="Where should it go?" isOpen={isAsking} onClose={() => setAsking(false)}>
+        <p>Restoring a backup only adds what is missing, so you can also use one to switch between devices.</p>
+        <div class="ways">
+          <Button variant="go" onClick={choose(model.save)}>
+            Save as a file
+          </Button>
+          <Button onClick={choose(model.send)}>Send to another device</Button>
+        </div>
+      </Dialog>
+    </>
+  );
+}
+
+const loadExportDialog = async () => (await import('#view/features/cards/export-dialog.tsx')).ExportDialog;
+
+function ForOtherPrograms({ model }: { readonly model: KeepingModel }) {
+  const { exported, toExport, hasDesignReviews, isBusy } = model.state.value;
+  return (
+    <Disclosure summary="Export to other apps">
+      <div class="ways">
+        <Button isOff={isBusy} onClick={() => void model.openCardExport()}>
+          Cards for Anki
+        </Button>
+        <Button isOff={isBusy} onClick={() => void model.save('reviews')}>
+          Review log (CSV)
+        </Button>
+        {hasDesignReviews && (
+          <Button isOff={isBusy} onClick={() => void model.save('design-reviews')}>
+            Design reviews (Markdown)
+          </Button>
+        )}
+      </div>
+      <OutcomeNotice outcome={exported} />
+      <p class="quiet">These files can’t restore your progress, so they aren’t backups.</p>
+      {toExport && (
+        <Deferred
+          load={loadExportDialog}
+          props={{
+            cards: toExport.cards.filter(({ isDeleted }) => !isDeleted).map(({ card }) => card),
+            rows: toExport.collection.rows,
+            startsWithCourse: false,
+            onClose: model.closeCardExport,
+          }}
+        />
+      )}
+    </Disclosure>
+  );
+}

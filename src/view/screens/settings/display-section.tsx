@@ -1,0 +1,67 @@
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import { ChoiceSetting } from './choice-setting.tsx';
+import { Part } from '#view/features/page/progress-tab-page.tsx';
+import { WORD_GAP } from '#view/ui/text/word-separator.ts';
+import type { SettingsModel } from './settings-model.ts';
+import styles from './settings-screen.module.css';
+
+const themes = [
+  ['system', 'System'],
+  ['light', 'Light'],
+  ['dark', 'Dark'],
+] as const;
+const textSizes = [
+  ['small', 'Small'],
+  ['normal', 'Normal'],
+  ['large', 'Large'],
+  ['larger', 'Larger'],
+] as const;
+const widths = [
+  ['normal', 'Normal'],
+  ['wide', 'Wide'],
+] as const;
+
+/** How the app looks, and whether single keys work. */
+export function ReadingPart({ model: { field } }: { readonly model: SettingsModel }) {
+  const shortcuts = field('shortcuts');
+  return (
+    <Part title="Display and keyboard">
+      <Sheet tone="list">
+        <div class={`stack loose ${styles.settings}`}>
+          <ChoiceSetting legend="Theme" options={themes} {...field('theme')} />
+          <ChoiceSetting legend="Text size" options={textSizes} {...field('textSize')} />
+        </div>
+        <Disclosure summary="Spacing">
+          <ChoiceSetting legend="Line spacing" options={widths} {...field('lines')} />
+          <ChoiceSetting legend="Letter spacing" options={widths} {...field('letters')} />
+          <ReadingSample />
+        </Disclosure>
+        <Disclosure summary="Keyboard">
+          <label class={styles.switch}>
+            <span>
+              Single-key shortcuts{WORD_GAP}
+              <span class={`quiet ${styles.under}`}>Enter to continue, digits to choose, Z to undo, / to search</span>
+            </span>
+            <input
+              type="checkbox"
+              role="switch"
+              checked={shortcuts.value}
+              onChange={(event) => shortcuts.onChange(event.currentTarget.checked)}
+            />
+          </label>
+        </Disclosure>
+      </Sheet>
+    </Part>
+  );
+}
+
+/** A sample text that shows the effect of the settings above at once. */
+function ReadingSample() {
+  return (
+    <div class={`stack loose ${styles.sample}`} role="group" aria-label="Text preview">
+      <p class="read">This is how lesson text looks.</p>
+      <p class="read">Choose a size and spacing you can read comfortably for ten minutes.</p>
+    </div>
+  );
+}

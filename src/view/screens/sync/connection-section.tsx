@@ -1,0 +1,79 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { Part } from '#view/features/page/progress-tab-page.tsx';
+import { BeforeLeaving } from '#view/features/sync/leave-sync-warning.tsx';
+import { useServices } from '#device/services/services.ts';
+import { webAddressOf } from '#device/services/sync/access-fields.ts';
+import type { Pairing, SyncService } from '#device/services/sync/sync-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import { JoinForm } from './join-form.tsx';
+import { AccessForm } from './access-form.tsx';
+import styles from './sync-screen.module.css';
+
+interface ConnectionPartProps {
+  readonly sync: SyncService;
+  readonly pairing: Pairing;
+  readonly onDisconnected: () => void;
+}
+
+/** Where this device syncs to, and the ways to change or end that. */
+export function ConnectionPart({ sync, pairing, onDisconnected }: ConnectionPartProps) {
+  const { navigation } = useServices();
+  const [open, setOpen] = useState<'change' | 'join' | 'off' | null>(null);
+  // Today links here when the token has been refused.
+  useLayoutEffect(() => {
+    if (navigation.address().fragment === 'change' && sync.state.value.failed) setOpen('change');
+  }, []);
+  const close = () => setOpen(null);
+  const token = pairing.access.kind === 's3' ? 'access key' : 'token';
+  const onConnected = () => {
+    close();
+    announce('The connection works, and Quorum is syncing.');
+  };
+  const switchOff = () => {
+    void sync.disconnect();
+    onDisconnected();
+  };
+  return (
+    <Part title="Storage">
+      <Sheet>
+        <p class={styles.long}>{webAddressOf(pairing.access)}</p>
+        <div class="ways">
+          <Button onClick={() => setOpen('change')}>Change {token} or URL</Button>
+          <Button onClick={() => setOpen('join')}>Enter another code</Button>
+          <Button onClick={() => setOpen('off')}>Turn off sync…</Button>
+        </div>
+      </Sheet>
+      <Dialog title={`Change ${token} or URL`} isOpen={open === 'change'} onClose={close}>
+        <p>
+          This gives you a new code. Enter it on your other devices, and save it in place of the old one. If another
+          device already has the new {token}, choose “Enter another code” instead.
+        </p>
+        <AccessForm sync={sync} earlier={pairing} onConnected={onConnected} />
+      </Dialog>
+      <Dialog title="Enter another code" isOpen={open === 'join'} onClose={close}>
+        <p>The new code replaces the one on this device.</p>
+        <BeforeLeaving />
+        <JoinForm sync={sync} onConnected={onConnected} />
+      </Dialog>
+      <Dialog
+        title="Turn off sync?"
+        isOpen={open === 'off'}
+        onClose={close}
+        actions={
+          <>
+            <Button onClick={close}>Cancel</Button>
+            <Button variant="go" onClick={switchOff}>
+              Turn off
+            </Button>
+          </>
+        }
+      >
+        <p>This device forgets the {token} and the encryption key, and keeps your progress.</p>
+        <BeforeLeaving />
+      </Dialog>
+    </Part>
+  );
+}

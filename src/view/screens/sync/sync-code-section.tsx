@@ -1,0 +1,82 @@
+import { useMemo, useState } from 'preact/hooks';
+import { encodeQR } from 'qr';
+import { Part } from '#view/features/page/progress-tab-page.tsx';
+import { KeepCodeButtons } from '#view/features/sync/save-code-buttons.tsx';
+import { codeOf } from '#device/services/sync/sync-code.ts';
+import type { Pairing, SyncService } from '#device/services/sync/sync-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import styles from './sync-screen.module.css';
+
+/** Shows the code only on request, because it is a password, and asks the learner to keep it until they have. */
+export function CodePart({ sync, pairing }: { readonly sync: SyncService; readonly pairing: Pairing }) {
+  const [isShown, setShown] = useState(false);
+  const { isCodeKept = false } = sync.state.value;
+  const code = codeOf(pairing);
+  const confirm = () => {
+    sync.confirmCodeKept();
+    setShown(false);
+  };
+  return (
+    <Part title="Your code">
+      <Sheet tone={isCodeKept ? 'plain' : 'wash'}>
+        <p>
+          {!isCodeKept && <b>Save the code in your password manager. </b>}
+          It adds another device, and it’s your recovery key: if you lose all your devices, nothing else can decrypt
+          your progress.
+        </p>
+        <Button variant={isCodeKept ? 'plain' : 'go'} onClick={() => setShown(true)}>
+          Show code
+        </Button>
+      </Sheet>
+      <Dialog
+        title="Your code"
+        isOpen={isShown}
+        onClose={() => setShown(false)}
+        actions={
+          <>
+            <KeepCodeButtons pairing={pairing} />
+            {!isCodeKept && (
+              <Button variant="go" onClick={confirm}>
+                I’ve saved it
+              </Button>
+            )}
+          </>
+        }
+      >
+        <p>Scan it in Quorum on your other device, under Settings, Sync. Anyone who sees it can use your storage.</p>
+        <QrCode text={code} />
+        <div class="field">
+          <textarea
+            class={styles.code}
+            aria-label="Code"
+            readOnly
+            rows={2}
+            value={code}
+            onFocus={(event) => event.currentTarget.select()}
+          />
+        </div>
+      </Dialog>
+    </Part>
+  );
+}
+
+/** Always black on white, because cameras read that best. */
+function QrCode({ text }: { readonly text: string }) {
+  const rows = useMemo(() => encodeQR(text, 'raw', { ecc: 'low', border: 4 }), [text]);
+  const size = rows.length;
+  const squares = rows.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')));
+  return (
+    <svg
+      class={styles.qr}
+      viewBox={`0 0 ${size} ${size}`}
+      role="img"
+      aria-label="Sync QR code"
+      shape-rendering="crispEdges"
+    >
+      <rect width={size} height={size} fill="#fff" />
+      <path d={squares.join('')} fill="#000" />
+    </svg>
+  );
+}

@@ -1,0 +1,81 @@
+import type { VNode } from 'preact';
+import { counted } from '#base/plural.ts';
+import type { Day } from '#study/planner/day-overview.ts';
+import type { Offer } from '#study/planner/offers.ts';
+import { reviewOf } from '#study/planner/review.ts';
+import { minutesForStep } from '#study/planner/tasks.ts';
+import { sectionStep } from '#study/progress/course/next-step.ts';
+import { findOpenGoal } from '#study/progress/course/puzzle-progress.ts';
+import { minutesForCards } from '#study/scheduling/review-time.ts';
+import { href } from '#device/services/device/navigation-service.ts';
+import { Tile } from '#view/ui/drawing/tile.tsx';
+import { describeRedo } from '#view/features/day/redo-offer.ts';
+import { hasLostAttempt, stepWords } from '#view/features/day/task-labels.ts';
+import type { DayProps } from './day-list.tsx';
+import styles from './returning.module.css';
+import { cardsRing, SightPicture, stepSight, type Sight } from './task-illustration.tsx';
+
+export function Offers({ day, drawings }: DayProps): VNode | null {
+  if (day.offers.length === 0) return null;
+  return (
+    <section class={styles.offers}>
+      <h2>If you have time</h2>
+      <ul aria-label="If you have time">
+        {day.offers
+          .map((offer) => offerWords(offer, day))
+          .map(({ module, sight, kicker, title, note, path }) => (
+            <li key={path}>
+              <Tile
+                href={href(path)}
+                hue={day.modules.find(({ id }) => id === module)?.hue}
+                picture={<SightPicture sight={sight} drawings={drawings} isSmall />}
+                {...{ kicker, title, note }}
+              />
+            </li>
+          ))}
+      </ul>
+    </section>
+  );
+}
+
+interface OfferWords extends Readonly<Record<'kicker' | 'title' | 'path', string>> {
+  readonly module?: string;
+  readonly sight: Sight;
+  readonly note?: string | undefined;
+}
+
+function offerWords(offer: Offer, day: Day): OfferWords {
+  switch (offer.kind) {
+    case 'redo': {
+      const { title, reason, path } = describeRedo(offer);
+      const sight = stepSight(sectionStep(offer.module, offer.section, day.rows), day.rows);
+      const kicker = `Worth redoing · ${offer.section.minutes} min`;
+      return { module: offer.module.id, sight, kicker, title, note: reason, path };
+    }
+    case 'step': {
+      const { step } = offer;
+      const { title, note, path } = stepWords(step, day.rows);
+      const isBegun = step.kind === 'check' ? step.open !== undefined : step.at !== null;
+      const kind = step.kind === 'section' && step.number !== null ? 'Next section' : note;
+      const tile = { module: step.module.id, sight: stepSight(step, day.rows), title, path };
+      const minutes = `${minutesForStep(step)} min`;
+      if (hasLostAttempt(step, day.rows)) return { ...tile, kicker: `New attempt · ${minutes}`, note };
+      return { ...tile, kicker: `${isBegun ? 'Continue' : kind} · ${minutes}` };
+    }
+    case 'newCards': {
+      const cards = day.collection ? reviewOf(day.collection).entries : [];
+      const retries = cards.length - offer.cards;
+      const title =
+        counted(offer.cards, 'new card') + (retries > 0 ? ` and ${counted(retries, 'retry', 'retries')}` : '');
+      const kicker = `Study more · ${minutesForCards(cards.length)} min`;
+      return { sight: cardsRing(day, cards), kicker, title, path: '/review/' };
+    }
+    case 'puzzle': {
+      const { id, module, title } = offer.puzzle;
+      const note = findOpenGoal(offer.puzzle, day.rows.puzzles);
+      return { module, sight: `puzzle:${id}`, kicker: 'Puzzle', title, note, path: `/puzzles/${id}/` };
+    }
+    case 'outage':
+      return { ...offer.outage, sight: `incident:${offer.outage.id}`, kicker: 'This week’s real outage' };
+  }
+}

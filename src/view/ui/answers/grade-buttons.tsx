@@ -1,0 +1,65 @@
+import type { Grade } from '#study/scheduling/memory.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
+import { digitKeys, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import styles from './grade-buttons.module.css';
+
+interface GradesProps {
+  /** When the card returns, in words: "in 9 days". */
+  readonly due: Readonly<Record<Grade, string>>;
+  readonly onGrade: (grade: Grade) => void;
+  readonly isOff?: boolean;
+}
+
+interface GradeButton {
+  readonly grade: Grade;
+  readonly word: string;
+  readonly key: string;
+}
+
+/** The grades are in pairs, so that a narrow screen shows two rows of two instead of three in a row and one below. */
+const pairs: readonly (readonly GradeButton[])[] = [
+  [
+    { grade: 'again', word: 'Again', key: '1' },
+    { grade: 'hard', word: 'Hard', key: '2' },
+  ],
+  [
+    { grade: 'good', word: 'Good', key: '3' },
+    { grade: 'easy', word: 'Easy', key: '4' },
+  ],
+];
+
+export function Grades({ due, onGrade, isOff = false }: GradesProps) {
+  const hasKeys = shortcutsEnabled.value;
+  useShortcuts(digitKeys(pairs.flat(), ({ grade }) => onGrade(grade)));
+  return (
+    <div class={`buttons ${styles.grades}`} data-whole role="group" aria-label="How well did you know it?">
+      {pairs.map((pair, index) => (
+        <div key={index} class={styles.pair}>
+          {pair.map(({ grade, word, key }) => (
+            <Button
+              key={grade}
+              variant={grade === 'good' ? 'go' : 'plain'}
+              onClick={() => onGrade(grade)}
+              isOff={isOff}
+              shortcut={hasKeys ? key : undefined}
+            >
+              <span class={styles.grade}>
+                <span>{word}</span>{' '}
+                <small>
+                  {due[grade].startsWith('in ') && <span class="hidden-text">in </span>}
+                  {due[grade].replace(/^in /, '')}
+                </small>
+                {hasKeys && (
+                  <kbd class={styles.key} aria-hidden="true">
+                    {key}
+                  </kbd>
+                )}
+              </span>
+            </Button>
+          ))}
+        </div>
+      ))}
+    </div>
+  );
+}

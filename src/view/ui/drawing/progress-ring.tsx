@@ -1,0 +1,76 @@
+import { classNames } from '#view/ui/styles/class-names.ts';
+import type { Bead } from './progress-dots.tsx';
+import { canvas } from './canvas.ts';
+import { LEAST_FOR_CHORDS, ringLayout } from './ring-layout.ts';
+import styles from './progress-ring.module.css';
+
+export interface RingProps {
+  /** One for each card, question or section. */
+  readonly nodes: readonly Bead[];
+  /** A number with a word below it, or the seal of something finished, with a tick unless it has a label. */
+  readonly centre?: { readonly count: string; readonly unit?: string } | { readonly seal: string | true } | undefined;
+  /** Lights the nodes one after another, within a second. */
+  readonly isLighting?: boolean;
+}
+
+/** The lighting has so many steps, whatever the number of nodes. */
+const STEPS = 12;
+
+/** Nodes in a ring, with wires between them that light up when both ends are lit. The words beside it must say what it shows. */
+export function Ring({ nodes, centre, isLighting = false }: RingProps) {
+  // A ring without words is a thumbnail, whose nodes have to be bolder to be seen.
+  const isBold = !centre || ('count' in centre && !centre.unit);
+  const { points, radius, wires } = ringLayout(nodes.length, isBold);
+  const stepOf = (index: number): number => Math.floor((index * STEPS) / nodes.length);
+  const litWires = (index: number): string =>
+    wires
+      .filter(({ ends }) => Math.max(...ends) === index && ends.every((end) => nodes[end]?.isLit))
+      .map(({ path }) => path)
+      .join('');
+  const lit = nodes.flatMap((node, index) => (node.isLit ? [{ ...node, index }] : []));
+  return (
+    <svg class={classNames(canvas, styles.ring, isLighting && styles.lighting)} viewBox="-120 -120 240 240" aria-hidden>
+      <path class={styles.mesh} d={wires.map(({ path }) => path).join('')} />
+      <g stroke-width={Math.min(1.6, radius / 7)}>
+        {lit.map(({ hue, index }) => (
+          <path key={index} class={styles.wire} data-hue={hue} data-step={stepOf(index)} d={litWires(index)} />
+        ))}
+      </g>
+      <g stroke-width={Math.min(isBold ? 4.5 : 2.5, radius / 2.6)}>
+        {points.map(([x, y], index) => (
+          <circle key={index} class={styles.open} data-hue={nodes[index]?.hue} cx={x} cy={y} r={radius} />
+        ))}
+      </g>
+      <g stroke-width={Math.min(14, radius * 1.3)}>
+        {lit.map(({ hue, index }) => (
+          <circle
+            key={index}
+            class={styles.lit}
+            data-hue={hue}
+            data-step={stepOf(index)}
+            cx={points[index]?.[0]}
+            cy={points[index]?.[1]}
+            r={radius * 1.15}
+          />
+        ))}
+      </g>
+      {!centre && nodes.length < LEAST_FOR_CHORDS && <circle class={styles.hub} r="34" />}
+      {centre && ('seal' in centre ? <Seal label={centre.seal} /> : <Count {...centre} />)}
+    </svg>
+  );
+}
+
+const Seal = ({ label }: { readonly label: string | true }) => (
+  <g class={styles.seal}>
+    <circle r="33" />
+    {label === true ? <path d="M-13 1l9 10L14-11" /> : <text>{label}</text>}
+  </g>
+);
+
+/** Without a unit the number is larger, for a thumbnail. */
+const Count = ({ count, unit }: { readonly count: string; readonly unit?: string }) => (
+  <g class={styles.count}>
+    <text y={unit ? -8 : 0}>{count}</text>
+    {unit && <text y="21">{unit}</text>}
+  </g>
+);

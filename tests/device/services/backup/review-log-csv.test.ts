@@ -1,0 +1,147 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { DeckCard } from '#content/compiled.ts';
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { reviewLogCsv } from '#device/services/backup/review-log-csv.ts';
+import { exportCards } from '#device/services/cards/card-export.ts';
+import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';
+
+const at = Date.UTC(2026, 2, 1, 12);
+
+const card = (id: string, words: Partial<DeckCard>): DeckCard => ({
+  id,
+  concept: 'lease',
+  keyConcept: 'lease',
+  paragraph: 'leases#what',
+  sources: [],
+  angle: 'definition',
+  prompt: 'What?',
+  module: '5.2',
+  ...words,
+});
+
+test('the deck is exported as notes with ids and without note types, so that Anki imports it in any language', () => {
+  const log: LogEvent[] = [];
+  for (const body of [
+    { kind: 'cardReworded', card: 'mine', prompt: 'My\twords', answer: 'Two\nlines' },
+    { kind: 'cardSuspended', card: 'mine' },
+  ] as const) {
+    log.push(eventAfter(log, 'a', body, at));
+  }
+  const mine = cardRow(log, 'mine');
+  const text = exportCards(
+    [
+      card('what', {
+        prompt: 'What is a *lease*?',
+        answer: 'A **lock** that ends [by itself](concept:lease) when `t < now` [@gray-1989].',
+        note: 'See [more](https://example.org/a?b=1&c=2).',
+      }),
+      card('gap', { prompt: 'A lease is {{a lock that ends}}.' }),
+      card('mine', { answer: 'Course words' }),
+    ],
+    new Map(mine && [['mine', mine]]),
+  ).textWith(new Map());
+  expect(text.split('\n')).toEqual([
+    '#separator:tab',
+    '#html:true',
+    '#notetype:Basic',
+    '#guid column:1',
+    '#deck column:2',
+    '#tags column:5',
+    'quorum-what\tQuorum\tWhat is a <i>lease</i>?\t"A <b>lock</b> that ends by itself when <code>t &lt; now</code>.<br><br>See <a href=""https://example.org/a?b=1&amp;c=2"">more</a>."\tquorum::5.2 quorum::lease',
+    'quorum-gap\tQuorum\tA lease is […].\tA lease is <b>a lock that ends</b>.\tquorum::5.2 quorum::lease',
+    'quorum-mine\tQuorum\tMy&#9;words\tTwo<br>lines\tquorum::5.2 quorum::lease quorum::suspended quorum::edited',
+    '',
+  ]);
+});
+
+test('the review log has one line for each grade and marks the grades that were undone', () => {
+  const log: LogEvent[] = [];
+  const first = eventAfter(log, 'a', { ...gradeOf(log, 'lease', 'good', at), dueDay: 20_516 }, at, 60);
+  log.push(first);
+  log.push(eventAfter(log, 'a', { kind: 'gradeUndone', target: first.id, card: 'lease', day: 20_513 }, at + 1000));
+  const { grade, dueDay, memoryBefore, retention } = gradeOf([], '=cmd,"x"', 'again', at);
+  log.push(
+    eventAfter(
+      log,
+      'a',
+      {
+        kind: 'checkAnswered',
+        attempt: 'one',
+        module: '5.1',
+        item: 'x',
+        objective: 'name-it',
+        response: { kind: 'single', chosen: 'a' },
+        isRight: false,
+        score: 0,
+        confidence: 'sure',
+        card: '=cmd,"x"',
+        major: 2,
+        outcome: { grade, dueDay, memoryBefore, retention },
+      },
+      at + 2000,
+    ),
+  );
+  expect(reviewLogCsv(log).split('\r\n')).toEqual([
+    'event,time,offset_minutes,study_day,card,revision,given_in,grade,due_day,elapsed_ms,undone',
+    'a-1-n,2026-03-01T12:00:00.000Z,60,2026-03-01,lease,1,review,good,2026-03-04,4000,true',
+    `a-3-n,2026-03-01T12:00:02.000Z,0,2026-03-01,"'=cmd,""x""",2,check,again,2026-03-02,,false`,
+    '',
+  ]);
+});
+
+test('the review log also has the grade that a prediction before a puzzle gave its card', () => {
+  const { grade, memoryBefore, retention } = gradeOf([], 'lease', 'good', at);
+  const predicted = {
+    kind: 'puzzlePredicted',
+    puzzle: 'two-harbours',
+    round: 'silence',
+    choice: 'yes',
+    isRight: true,
+    confidence: 'sure',
+    card: 'lease',
+    major: 1,
+  } as const;
+  const log: LogEvent[] = [eventAfter([], 'a', { ...predicted, outcome: null }, at)];
+  log.push(
+    eventAfter(log, 'a', { ...predicted, outcome: { grade, dueDay: 20_516, memoryBefore, retention } }, at + 1000),
+  );
+  expect(reviewLogCsv(log).split('\r\n').slice(1)).toEqual([
+    'a-2-n,2026-03-01T12:00:01.000Z,0,2026-03-01,lease,1,puzzle,good,2026-03-04,,false',
+    '',
+  ]);
+});
+
+test('whatever the name of a card, a spreadsheet in any language never takes a cell for a formula', () => {
+  const piece = fc.constantFrom(
+    '=',
+    '+',
+    '-',
+    '@',
+    '＝',
+    '＋',
+    '－',
+    '＠',
+    '\n',
+    '\r',
+    '\t',
+    ' ',
+    ';',
+    ',',
+    '|',
+    '"',
+    'a',
+    '1',
+  );
+  fc.assert(
+    fc.property(fc.array(piece, { minLength: 1, maxLength: 8 }), (pieces) => {
+      const name = pieces.join('');
+      const csv = reviewLogCsv([eventAfter([], 'a', gradeOf([], name, 'good', at), at)]);
+      const [, row = ''] = csv.split(/revision.*\r\n/);
+      for (const separator of [/[;\r\n]/, /[,\r\n]/, /[\t\r\n]/, /[|\r\n]/]) {
+        for (const cell of row.split(separator)) expect(cell).not.toMatch(/^[\s"]*[=+\-@＝＋－＠]/);
+      }
+    }),
+    { numRuns: 500 },
+  );
+});

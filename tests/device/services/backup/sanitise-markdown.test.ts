@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { harmlessMarkdown, harmlessPhrase } from '#device/services/backup/sanitise-markdown.ts';
+
+test.each([
+  'It returns a `List<Order>`.',
+  'Both ``a ` and <b>`` and `![x](y)` are code.',
+  'Like this:\n```java\nList<Order> orders;\n\n<img>\n```\nDone.',
+  '~~~\n<b>\n~~~',
+  '- First\n  ```\n  Map<K, V>\n  ```',
+  'Like this:\n\n    List<Order> orders;\n    Set<Id> ids;',
+  'If a < b, see [the docs](https://example.org/a).',
+])('code stays as it was typed: %j', (text) => {
+  expect(harmlessMarkdown(text)).toBe(text);
+});
+
+test.each([
+  'An open ` tick <img src=x>',
+  'Escaped \\`<img src=x>`',
+  'Uneven ``<img src=x>`',
+  '```\nnever closed <img src=x>',
+  '- item\n  ```\n<img src=x>\n  ```',
+  '- item\n\n    <img src=x>',
+  'A paragraph\n    <img src=x>',
+  '[a](b`c) <img src=x> `',
+  'a | b\n--|--\n`c | <img src=x>`',
+])('what only looks like code cannot load anything: %j', (text) => {
+  expect(harmlessMarkdown(text)).not.toContain('<img');
+});
+
+test('a fence that is never closed does not swallow the next question', () => {
+  expect(harmlessMarkdown('```\ncode')).not.toContain('```');
+});
+
+test.each([
+  ['[x](javascript:void(0))', '[x]\\(javascript:void(0))'],
+  ['[x]( JaVaScRiPt:a "title")', '[x]\\( JaVaScRiPt:a "title")'],
+  ['[x](\njavascript:a)', '[x]\\(\njavascript:a)'],
+  ['[x](<javascript:a>)', '[x]\\(&lt;javascript:a>)'],
+  ['[x](&#106;avascript&colon;a)', '[x]\\(&#106;avascript&colon;a)'],
+  ['[x](javascript\\:a)', '[x]\\(javascript\\:a)'],
+  ['[x](data:text/html,a) [y](file:///a) [z](//host/a)', '[x]\\(data:text/html,a) [y]\\(file:///a) [z]\\(//host/a)'],
+  ['[https://example.org](vbscript:a)', '[https://example.org]\\(vbscript:a)'],
+  ['[x]\n\n[x]: javascript:a', '[x]\n\n[x]\\: javascript:a'],
+  ['> [x]:\n> javascript:a', '> [x]\\:\n> javascript:a'],
+  ['<javascript:a>', '&lt;javascript:a>'],
+])('%j is no link any more', (text, harmless) => {
+  expect(harmlessMarkdown(text)).toBe(harmless);
+});
+
+test.each([
+  '[a](https://example.org/?a=1&b=2) [b](mailto:ops@example.org) [c](../runbook.md#restart "Runbook")',
+  '[a]\n\n[a]: http://example.org',
+  'The count of retries[i]: three',
+  'Never write `[x](javascript:a)`.',
+])('%j keeps its safe links and its code', (text) => {
+  expect(harmlessMarkdown(text)).toBe(text);
+});
+
+test.each([
+  ['## Open risks\n> # Quoted\n##### Deep\n#hashtag', '#### Open risks\n> ### Quoted\n###### Deep\n#hashtag'],
+  ['Open risks\n---\n\n---', 'Open risks\n\\---\n\n---'],
+  ['```sh\n# A comment\n```', '```sh\n# A comment\n```'],
+])('%j adds no heading of the level that the export uses', (text, harmless) => {
+  expect(harmlessMarkdown(text)).toBe(harmless);
+});
+
+test('indented code at the start of a text stays code', () => {
+  expect(harmlessMarkdown('\n    if a<b:\n      c()\n\nSo.')).toBe('```\nif a<b:\n  c()\n```\nSo.');
+});
+
+test('a phrase stays on its line, where a fence would protect nothing', () => {
+  expect(harmlessPhrase('~~~\n<img src=x>\n~~~')).toBe('&#126;~~ &lt;img src=x> &#126;~~');
+});

@@ -1,0 +1,45 @@
+import { describe, expect, test } from 'vitest';
+import { ContentUnavailable } from '#device/services/content/content-service.ts';
+import { fetchedContent } from '#device/services/content/http-content.ts';
+
+const files = { track: '1a', 'module-5.1': '2b' };
+
+/** A network whose answers contain the requested URL. The first requests fail in the given ways. */
+function network(failures: readonly ('offline' | 'missing' | 'not JSON')[] = []) {
+  const asked: string[] = [];
+  const fetch = async (url: string) => {
+    const failure = failures[asked.push(url) - 1];
+    if (failure === 'offline') throw new TypeError('Failed to fetch');
+    if (failure === 'missing') return new Response('no such file', { status: 404 });
+    return new Response(failure === 'not JSON' ? '<html>' : JSON.stringify({ from: url }));
+  };
+  return { asked, content: fetchedContent({ files, base: '/quorum/', fetch }) };
+}
+
+test('a file is fetched once from below the base path, even if it is needed several times', async () => {
+  const { asked, content } = network();
+  const [one, other] = await Promise.all([content.track(), content.track()]);
+  expect(await content.track()).toBe(one);
+  expect(other).toBe(one);
+  expect(asked).toEqual(['/quorum/content/track-1a.json']);
+});
+
+test('a module that is not in the track is undefined, and nothing is fetched for it', async () => {
+  const { asked, content } = network();
+  expect(await content.module('9.9')).toBeUndefined();
+  expect(await content.check('5.1')).toBeUndefined();
+  expect(asked).toEqual([]);
+  expect(await content.module('5.1')).toEqual({ from: '/quorum/content/module-5.1-2b.json' });
+});
+
+describe('a file that cannot be fetched', () => {
+  test.each(['offline', 'missing', 'not JSON'] as const)(
+    'is unavailable when %s, and is fetched again the next time',
+    async (failure) => {
+      const { asked, content } = network([failure]);
+      await expect(content.track()).rejects.toThrow(ContentUnavailable);
+      expect(await content.track()).toEqual({ from: '/quorum/content/track-1a.json' });
+      expect(asked).toHaveLength(2);
+    },
+  );
+});

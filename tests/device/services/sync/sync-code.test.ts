@@ -1,0 +1,198 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { codeOf, readCode } from '#device/services/sync/sync-code.ts';
+import { accessFieldsOf, type AccessFields, accessFrom } from '#device/services/sync/access-fields.ts';
+import type { Pairing, RemoteAccess } from '#device/sync/pairing.ts';
+
+const key = btoa('k'.repeat(32));
+const repository = {
+  kind: 'github',
+  api: 'https://api.github.com',
+  repository: 'you/progress',
+  token: 'a_token',
+} as const;
+const bucket = {
+  kind: 's3',
+  address: 'https://s3.example/b',
+  region: 'auto',
+  accessKeyId: 'id',
+  secret: 'a/b+c',
+} as const;
+const pairings: readonly Pairing[] = [repository, bucket, { ...bucket, folder: 'my%20apps' }].map((access) => ({
+  key,
+  access,
+}));
+const code = codeOf({ key, access: repository });
+
+test('a code reads back, also in lines, in quotes and among other text', () => {
+  for (const pairing of pairings) {
+    const text = codeOf(pairing);
+    for (const saved of [text, `\uFEFFMy code:\r\n“${text.replace(/.{30}/g, '$&\r\n  ')}”`, `${text}\nkeep it`]) {
+      expect(readCode(saved)).toEqual({ ok: true, value: pairing });
+    }
+  }
+});
+
+test('a code of this version stays readable', () => {
+  expect(
+    readCode(
+      'QUORUM1.YTJ0cmEydHJhMnRyYTJ0cmEydHJhMnRyYTJ0cmEydHJhMnRyYTJ0cmEycz0gZ2l0aHViIGh0dHBzOi8vYXBpLmdpdGh1Yi5jb20geW91L3Byb2dyZXNzIGFfdG9rZW4.1hm2akarh7h',
+    ),
+  ).toEqual({ ok: true, value: pairings[0] });
+});
+
+test('only the code of a bucket with a folder needs a newer app than the first one', () => {
+  expect(pairings.map((pairing) => codeOf(pairing).slice(0, 8))).toEqual(['QUORUM1.', 'QUORUM1.', 'QUORUM2.']);
+});
+
+test('a code that is cut short or has a typo is refused', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 8, max: code.length - 1 }), (index) => {
+      const typo = code.slice(0, index) + (code[index] === 'a' ? 'b' : 'a') + code.slice(index + 1);
+      for (const text of [code.slice(0, index), typo]) expect(readCode(text)).toEqual({ ok: false, error: 'damaged' });
+    }),
+  );
+});
+
+test.each([
+  ['https://example.org', 'not-a-code'],
+  [code.replace('QUORUM1', 'QUORUM3'), 'newer'],
+  [codeOf({ key, access: { ...repository, api: 'http://git.example' } }), 'insecure'],
+  [codeOf({ key, access: { ...repository, repository: '../..' } }), 'damaged'],
+  [codeOf({ key, access: { ...bucket, folder: '../other' } }), 'damaged'],
+  [codeOf({ key, access: { ...bucket, folder: '%ff' } }), 'damaged'],
+  [codeOf({ key: 'c2hvcnQ=', access: repository }), 'damaged'],
+])('%s is refused as %s', (text, error) => {
+  expect(readCode(text)).toEqual({ ok: false, error });
+});
+
+const typed = (kind: RemoteAccess['kind'], fields: Partial<AccessFields>) =>
+  accessFrom(kind, { address: '', region: '', accessKeyId: 'id', secret: ' a_token\n', ...fields });
+
+test.each([
+  'you/progress',
+  'github.com/you/progress',
+  ' https://github.com/you/progress/ ',
+  'https://www.github.com/you/progress.git',
+  'https://github.com/you/progress/tree/main?tab=readme',
+  'git@github.com:you/progress.git',
+  'org-1@github.com:you/progress.git',
+  'ssh://git@ssh.github.com:443/you/progress.git',
+  'https://you@github.com/you/progress',
+  'https://github.com/you/progress/settings#danger-zone',
+  'https://api.github.com/repos/you/progress',
+  'git clone https://github.com/you/progress.git',
+  'gh repo clone you/progress',
+])('"%s" names the repository on GitHub', (address) => {
+  expect(typed('github', { address })).toEqual({ ok: true, value: repository });
+});
+
+test.each(['https://git.example', 'https://example.org/tools/git'])(
+  'any page of a repository at %s names it',
+  (site) => {
+    const pages = [
+      '',
+      '.git',
+      '/src/branch/main',
+      '/src/branch/main/a/settings',
+      '/settings',
+      '/issues/3',
+      '/_edit/main/a',
+    ];
+    const addresses = [...pages.map((page) => `${site}/you/progress${page}`), `${site}/api/v1/repos/you/progress/tags`];
+    for (const address of addresses) {
+      expect(typed('gitea', { address })).toMatchObject({
+        value: { api: `${site}/api/v1`, repository: 'you/progress' },
+      });
+    }
+  },
+);
+
+const inGitea = { api: 'https://git.example/api/v1', repository: 'you/progress' };
+const atAmazon = 'https://my-bucket.s3.eu-west-1.amazonaws.com';
+
+test.each([
+  ['s3://my-bucket', '', 'https://my-bucket.s3.amazonaws.com', 'us-east-1'],
+  ['s3://my-bucket/my apps/', 'eu-west-1', `${atAmazon}/my%20apps`, 'eu-west-1'],
+  ['s3://my.bucket', 'eu-west-1', 'https://s3.eu-west-1.amazonaws.com/my.bucket', 'eu-west-1'],
+  ['arn:aws:s3:::my-bucket/quorum/*', 'eu-west-1', `${atAmazon}/quorum`, 'eu-west-1'],
+  ['https://console.aws.amazon.com/s3/buckets/my-bucket?region=eu-west-1&prefix=a/', '', `${atAmazon}/a`, 'eu-west-1'],
+])('with a key from Amazon, %s and the region %j lead to %s', (address, region, meant, meantRegion) => {
+  expect(typed('s3', { address, region, accessKeyId: 'AKIAEXAMPLE' })).toMatchObject({
+    value: { address: meant, region: meantRegion },
+  });
+});
+
+test.each<[RemoteAccess['kind'], string, object]>([
+  ['gitea', 'ssh://git@git.example:2222/you/progress.git', inGitea],
+  ['gitea', 'forgejo@git.example:you/progress.git', inGitea],
+  ['gitea', 'https://git.example/you/wiki', { repository: 'you/wiki' }],
+  ['github', 'https://git.example/you/progress/tree/main', { ...inGitea, api: 'https://git.example/api/v3' }],
+  ['s3', 'https://s3.fr-par.scw.cloud/b', { region: 'fr-par' }],
+  ['s3', 'https://b.s3.gra.io.cloud.ovh.net', { region: 'gra' }],
+  ['s3', 'https://b.fsn1.your-objectstorage.com', { region: 'fsn1' }],
+  ['s3', 'https://s3.us-west-004.backblazeb2.com/b', { region: 'us-west-004' }],
+  [
+    'gitea',
+    'https://example.org/git/you/progress.git',
+    { api: 'https://example.org/git/api/v1', repository: 'you/progress' },
+  ],
+  ['gitea', 'http://localhost:3000/you/progress', { api: 'http://localhost:3000/api/v1' }],
+  [
+    's3',
+    'my-bucket.s3.eu-west-1.amazonaws.com/',
+    { address: 'https://my-bucket.s3.eu-west-1.amazonaws.com', region: 'eu-west-1' },
+  ],
+  ['s3', 'https://storage.example/my-bucket', { region: 'us-east-1' }],
+])('%s at %s is understood, and can be edited again', (kind, address, expected) => {
+  const access = typed(kind, { address });
+  expect(access).toMatchObject({ ok: true, value: expected });
+  if (access.ok) expect(typed(kind, { ...accessFieldsOf(access.value), secret: 'a_token' })).toEqual(access);
+});
+
+test.each<[RemoteAccess['kind'], Partial<AccessFields>, string]>([
+  ['github', {}, 'address missing'],
+  ['github', { address: 'https://github.com/you' }, 'address no-repository'],
+  ['gitea', { address: 'you/progress' }, 'address no-server'],
+  ['gitea', { address: 'https://github.com/you/progress' }, 'address is-github'],
+  ['github', { address: 'https://codeberg.org/you/progress' }, 'address is-gitea'],
+  ['github', { address: 'https://git.example/you/progress/src/branch/main' }, 'address is-gitea'],
+  ['github', { address: 'git@gitlab.com:you/progress.git' }, 'address unsupported-service'],
+  ['s3', { address: 'https://storage.example/100%' }, 'address malformed'],
+  ['s3', { address: 's3://my-bucket', region: 'x.example/', accessKeyId: 'AKIAEXAMPLE' }, 'address malformed'],
+  ['gitea', { address: 'http://192.168.1.5/you/progress' }, 'address insecure'],
+  ['gitea', { address: 'https://me:password@git.example/you/progress' }, 'address has-password'],
+  ['s3', { address: 's3://my-bucket' }, 'address no-server'],
+  ['github', { address: 'you/progress', secret: 'to…ken' }, 'secret malformed'],
+  ['s3', { address: 'https://storage.example/b', accessKeyId: ' ' }, 'accessKeyId missing'],
+])('%s with %j is refused: %s', (kind, fields, error) => {
+  const access = typed(kind, fields);
+  expect(access.ok || access.error.map(({ field, kind: why }) => `${field} ${why}`)).toEqual([error]);
+});
+
+const changed = (earlier: RemoteAccess, fields: Partial<AccessFields>) =>
+  accessFrom(earlier.kind, { ...accessFieldsOf(earlier), ...fields }, earlier);
+
+test('an empty field keeps the secret on the same server, and for the same access key', () => {
+  expect(changed(repository, { address: 'you/renamed' })).toMatchObject({
+    value: { ...repository, repository: 'you/renamed' },
+  });
+  expect(changed(bucket, { address: 'https://s3.example/c' })).toMatchObject({ value: { secret: bucket.secret } });
+  for (const address of ['https://s3.example.org/b', 'https://s3.example:8443/b']) {
+    expect(changed(bucket, { address })).toMatchObject({ error: [{ field: 'secret', kind: 'other-server' }] });
+  }
+  expect(changed(repository, { address: 'git.example/you/progress' })).toMatchObject({
+    error: [{ kind: 'other-server' }],
+  });
+  expect(changed(bucket, { accessKeyId: 'other' })).toMatchObject({ error: [{ field: 'secret', kind: 'missing' }] });
+});
+
+test('an address that is left as it is keeps its meaning', () => {
+  const wiki = { kind: 'gitea', api: 'https://example.org/git/api/v1', repository: 'you/wiki', token: 't' } as const;
+  expect(typed('gitea', { address: 'https://example.org/git/you/wiki.git', secret: 't' })).toMatchObject({
+    value: wiki,
+  });
+  for (const access of [wiki, { ...bucket, folder: 'apps' }]) {
+    expect(changed(access, {})).toEqual({ ok: true, value: access });
+  }
+});

@@ -1,7 +1,0 @@
-import { test } from 'vitest';
-import { completeSettings } from '#simulation/design/settings.ts';
-import { checkLaws } from './laws.ts';
-import { models } from './set-ups.ts';
-
-// `tests/long/design-laws.release.test.ts` checks the other set-ups.
-test.each(models)('the defaults of $id keep the laws', (model) => checkLaws(model, completeSettings(model), 0));

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { reworded } from '#simulation/puzzles/story-wording.ts';
+
+test.each([
+  ['the backups of a backup', { backup: 'follower' }, 'the backups of a follower'],
+  ['write x, write y', { write: 'save', 'write x': 'book' }, 'book, save y'],
+  ['A tells B', { A: 'B', B: 'A' }, 'B tells A'],
+  ['A·1 (1+0)', { '·': ':', ' (1+0)': '' }, 'A:1'],
+  ['as it was', {}, 'as it was'],
+])('“%s” with the words %j reads “%s”', (text, words, shown) => {
+  expect(reworded(text, words)).toBe(shown);
+});
+
+test('what identifies a message is never reworded', () => {
+  const message = { key: 'answer', kind: 'answer', brief: 'answer', age: 1 };
+  expect(reworded([message], { answer: 'reply' })).toEqual([{ ...message, brief: 'reply' }]);
+});

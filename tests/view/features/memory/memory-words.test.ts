@@ -1,6 +1,0 @@
-import { expect, test } from 'vitest';
-import { lengthWords } from '#view/features/memory/memory-words.ts';
-
-test('the words for a memory say how long it lasts', () => {
-  expect([0.3, 1.2, 20, 61].map(lengthWords)).toEqual(['a few hours', '1 day', '3 weeks', '2 months']);
-});

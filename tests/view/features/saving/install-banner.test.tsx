@@ -1,0 +1,42 @@
+// @vitest-environment happy-dom
+import { signal } from '@preact/signals';
+import { cleanup, fireEvent, screen } from '@testing-library/preact';
+import { expect, test, vi } from 'vitest';
+import { InstallLine } from '#view/features/saving/install-banner.tsx';
+import { InstallSteps } from '#view/features/saving/install-steps.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
+
+test.each([
+  ['prompt', [true, false, false, false]],
+  ['ios', [true, false, true, false]],
+  ['safari', [true, false, true, false]],
+] as const)('a dismissed line returns only once, to warn of losing new progress (%s)', (install, expected) => {
+  localStorage.clear();
+  const services = fakeServices();
+  const shown = [false, false, true, true].map((hasProgress) => {
+    renderWith(
+      { ...services, device: { ...services.device, install: signal(install) } },
+      <InstallLine hasProgress={hasProgress} />,
+    );
+    const dismiss = screen.queryByRole('button', { name: 'Dismiss the offer' });
+    if (dismiss) fireEvent.click(dismiss);
+    cleanup();
+    return dismiss !== null;
+  });
+  expect(shown).toEqual(expected);
+});
+
+test.each([
+  ['http://localhost:4173', true],
+  ['https://quorum.example', false],
+])('the install steps only point to the README on localhost: %s', (origin, isShown) => {
+  const spy = vi.spyOn(location, 'origin', 'get').mockReturnValue(origin);
+  const services = fakeServices();
+  renderWith(
+    { ...services, device: { ...services.device, install: signal('prompt' as const) } },
+    <InstallSteps hasProgress={false} />,
+  );
+  spy.mockRestore();
+  screen.getByRole('button', { name: 'Install' });
+  expect(screen.queryByText(/follow “Put it on your phone” in the README/) !== null).toBe(isShown);
+});

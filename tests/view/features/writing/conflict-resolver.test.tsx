@@ -1,0 +1,44 @@
+// @vitest-environment happy-dom
+import { screen, waitFor } from '@testing-library/preact';
+import { expect, test } from 'vitest';
+import { TextChoice } from '#view/features/writing/conflict-resolver.tsx';
+import { applyEdit } from '#study/progress/writing/writing-edits.ts';
+import { blankWriting } from '#study/progress/writing/writing.ts';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
+
+test.each([
+  ['wording', 'answer', 2499, true],
+  ['wording', 'answer', 2500, false],
+  ['note', 'text', 19_999, true],
+  ['note', 'text', 20_000, false],
+] as const)('two versions of a %s’s %s with %i characters can both be kept: %s', (kind, field, length, canJoin) => {
+  const row = ['a', 'b'].reduce(
+    (before, letter) => applyEdit(before, { key: 'key', texts: { [field]: letter.repeat(length) } }, letter, 1),
+    blankWriting('key'),
+  );
+  renderWith(fakeServices(), <TextChoice kind={kind} row={row} labels={{}} />);
+  expect(screen.queryByRole('button', { name: 'Keep both' }) !== null).toBe(canJoin);
+});
+
+test('two versions of a card are shown formatted, with the words marked in which they differ', async () => {
+  const row = ['three', 'two'].reduce(
+    (before, word) =>
+      applyEdit(before, { key: 'key', texts: { markup: 'markdown', answer: `**Wait** for ${word}` } }, word, 1),
+    blankWriting('key'),
+  );
+  const { container } = renderWith(fakeServices(), <TextChoice kind="ownCard" row={row} labels={{}} />);
+  const marks = () => Array.from(container.querySelectorAll('mark'), ({ textContent }) => textContent);
+  await waitFor(() => expect(new Set(marks())).toEqual(new Set(['three', 'two'])));
+  expect(screen.getAllByText('Wait').map(({ tagName }) => tagName)).toEqual(['STRONG', 'STRONG']);
+  screen.getByText('Only here: three');
+});
+
+test('versions of a review’s configuration are described, instead of shown as JSON', () => {
+  const row = [JSON.stringify({ title: 'etcd', path: '/design/etcd/#v=1' }), ''].reduce(
+    (before, text, index) => applyEdit(before, { key: 'key', texts: { 'set-up:a': text } }, `v${index}`, 1),
+    blankWriting('key'),
+  );
+  const { container } = renderWith(fakeServices(), <TextChoice kind="designReview" row={row} labels={{}} />);
+  expect(container.textContent).toMatch(/Removed from the review.*etcd, with the findings/);
+  expect(container.textContent).not.toContain('{');
+});

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import type { RecordedMessage } from '#content/figures/record.ts';
+import { runOfRecord } from '#view/figures/transcript/record-to-run.ts';
+import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
+
+const steps = soundRecord().steps;
+const link = { atMs: 0, from: 'new leader', to: 'third server', term: 3 };
+const sentenceOf = (message: RecordedMessage) => runOfRecord({ steps: [], messages: [message] })?.events[0]?.text;
+
+test('a record without messages has no diagram', () => {
+  expect(runOfRecord(soundRecord())).toBeUndefined();
+});
+
+test('the diagram has a column for each server that sent something, and keeps the order of the events', () => {
+  const run = runOfRecord(soundRecordOfMessages());
+  expect(run?.nodes.map(({ name }) => name)).toEqual(['New leader', 'Third server']);
+  expect(run?.events.map(({ at, text }) => [at, text])).toEqual([
+    [0, 'New leader asks third server for its vote in term 3.'],
+    [6, 'Third server votes for new leader in term 3.'],
+    [12, 'Client sends `etcdctl get x` to new leader.'],
+  ]);
+});
+
+test('what happened to a server is drawn as a crash, a pause or a resumption', () => {
+  const happened = ['kill -9', 'kill -STOP', 'kill -CONT', 'leads term 3'].map((event, atMs) => ({
+    atMs,
+    who: 'new leader',
+    event,
+  }));
+  const run = runOfRecord({
+    steps: [...steps, ...happened],
+    messages: [{ kind: 'Heartbeat', ...link, leaderCommit: 9 }],
+  });
+  expect(run?.events.map(({ kind }) => kind)).toEqual(['crash', 'message', 'pause', 'resume', 'local', 'local']);
+});
+
+test.each<readonly [RecordedMessage, string]>([
+  [
+    { kind: 'AppendEntries', ...link, prevLogIndex: 9, prevLogTerm: 2, entryTerms: [3], leaderCommit: 9 },
+    'New leader sends third server entry 10 of the log.',
+  ],
+  [
+    { kind: 'AppendEntries', ...link, prevLogIndex: 9, prevLogTerm: 2, entryTerms: [2, 3], leaderCommit: 9 },
+    'New leader sends third server the entries 10 to 11.',
+  ],
+  [
+    { kind: 'AppendEntries', ...link, prevLogIndex: 10, prevLogTerm: 3, entryTerms: [], leaderCommit: 10 },
+    'New leader tells third server that the log is committed up to entry 10.',
+  ],
+  [
+    { kind: 'AppendEntriesReply', ...link, success: false, matchIndex: 0 },
+    'New leader refuses the entry, because its log lacks the one before.',
+  ],
+  [{ kind: 'Vote', ...link, voteGranted: false }, 'New leader does not vote for third server in term 3.'],
+])('%o is a sentence', (message, sentence) => {
+  expect(sentenceOf(message)).toBe(sentence);
+});

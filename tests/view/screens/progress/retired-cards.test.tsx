@@ -1,0 +1,66 @@
+// @vitest-environment happy-dom
+/** Every way to a retired card that the learner has reworded leads to their wording on Progress. */
+import { cleanup, screen, waitFor } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
+import { cardsScreen } from '#view/screens/cards/cards-screen.tsx';
+import { searchScreen } from '#view/screens/search/search-screen.tsx';
+import { UpdateNotes } from '#view/screens/today/update-notes.tsx';
+import { youScreen } from '#view/screens/progress/progress-screen.tsx';
+import { fakeServices, renderScreen, renderWith, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { append } from '#tests/support/studying.ts';
+
+let services: FakeServices;
+beforeEach(async () => {
+  const content = fixtureContent();
+  const tombstones = ['zebra', 'okapi'].map((id) => ({ id, kind: 'card' as const, reason: 'A duplicate.' }));
+  services = fakeServices({ ...content, deck: async () => ({ ...(await content.deck()), tombstones }) });
+  for (const { id } of tombstones) {
+    await append(services, { kind: 'cardReworded', card: id, prompt: `Can the ${id} swim?`, answer: `Not ${id}like.` });
+  }
+});
+
+const goTo = (path: string): void => history.replaceState(null, '', path);
+const findPath = async (name: RegExp): Promise<string> =>
+  (await screen.findByRole('link', { name })).getAttribute('href') ?? '';
+
+/** Opens Progress at this path, and returns the text that gets the focus inside the opened row. */
+async function followToRow(path: string): Promise<string | undefined> {
+  cleanup();
+  expect(path).toMatch(/^\/you\/#/);
+  goTo(path);
+  await renderScreen(youScreen, {}, services);
+  await waitFor(() => expect(document.activeElement?.closest('details')?.open).toBe(true));
+  return document.activeElement?.textContent;
+}
+
+test('the main search finds the wording', async () => {
+  goTo('/search/?q=okapilike');
+  await renderScreen(searchScreen, {}, services);
+  expect(await followToRow(await findPath(/okapi swim/))).toContain('Can the okapi swim?');
+});
+
+test('the search of the cards finds the wording, and no other retired card', async () => {
+  goTo('/cards/?q=SWIM+"not+okapilike"');
+  await renderScreen(cardsScreen, {}, services);
+  const path = await findPath(/okapi swim/);
+  expect(screen.queryByText(/zebra|No matching cards/)).toBeNull();
+  expect(await followToRow(path)).toContain('Can the okapi swim?');
+});
+
+test('a link to the card leads to the wording', async () => {
+  goTo('/cards/?card=okapi');
+  await renderScreen(cardsScreen, {}, services);
+  await waitFor(() => expect(services.visited).toHaveLength(1));
+  expect(await followToRow(services.visited[0] ?? '')).toContain('Can the okapi swim?');
+});
+
+test('an update note links to the retired cards, but only for a learner who has some', async () => {
+  const note = <UpdateNotes notes={[{ id: 'ferry', text: 'The ferry is back.' }]} />;
+  renderWith(fakeServices(), note);
+  await screen.findByText('The ferry is back.');
+  expect(screen.queryByRole('link')).toBeNull();
+  cleanup();
+  renderWith(services, note);
+  expect(await followToRow(await findPath(/2 retired cards/))).toContain('removed 2 cards');
+});

@@ -1,0 +1,86 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { puzzle } from '#content/puzzles/puzzle.ts';
+import type { Game } from '#simulation/puzzles/game.ts';
+import { nearMissOf } from '#simulation/puzzles/round-paths.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import { lastMoveWords } from '#view/figures/play/describe-last-move.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
+import { playSaid } from '#tests/simulation/puzzles/shop-game.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
+
+/** Plays the moves with these sentences, and returns what is said about the last of them. */
+async function wordsAfter(system: PuzzleSystem, sentences: readonly string[]): Promise<string> {
+  const game = await loadedGame(system);
+  return lastMoveWords(game, playSaid(game, sentences));
+}
+
+test('a move that changes something is told in its own words', async () => {
+  const shop: PuzzleSystem = { protocol: 'request-response' };
+  expect(await wordsAfter(shop, [])).toBe('');
+  expect(await wordsAfter(shop, ['Customer pays 20'])).toBe('The customer pays 20');
+});
+
+test('after a move that changes nothing, the player is told so', async () => {
+  const paxos: PuzzleSystem = { protocol: 'paxos', options: { hasLeader: false }, budget: { crashes: 0, fires: 2 } };
+  expect(await wordsAfter(paxos, ['A proposes x', 'A tries again'])).toBe(
+    'A tries again. Nothing changes, and what A sent before is still on its way',
+  );
+  expect(await wordsAfter({ protocol: 'heartbeats' }, ['A checks for missing heartbeats'])).toBe(
+    'A doesn’t suspect B yet, because it has only waited 0 of 5 ticks',
+  );
+  expect(await wordsAfter({ protocol: 'last-writer-wins' }, ['A sends its copy to the others'])).toBe(
+    'A sends its copy to the others. Nothing changes',
+  );
+});
+
+test('a server that refuses a second vote says whom it has voted for', async () => {
+  const raft: PuzzleSystem = { protocol: 'raft', size: 3, budget: { fires: 2 } };
+  const moves = [
+    'A’s election timer runs out',
+    'C’s election timer runs out',
+    'A’s request for a vote in term 1 reaches B',
+    'C’s request for a vote in term 1 reaches B',
+  ];
+  expect(await wordsAfter(raft, moves)).toBe('B doesn’t vote for C, because it already voted for A in term 1');
+});
+
+const folder = new URL('../../../../content/distributed-systems/puzzles/', import.meta.url);
+const rounds = readdirSync(folder)
+  .map((file) => puzzle.parse(JSON.parse(readFileSync(new URL(file, folder), 'utf8'))))
+  .flatMap(({ id, rounds: own }) => own.map((round) => [`${id} / ${round.id}`, round] as const));
+
+/** Checks what is said about the last move of the path. */
+function checkCaption(game: Game, path: readonly number[]): void {
+  const { replay } = replayAll(game.system, path);
+  const caption = lastMoveWords(game, replay);
+  expect(caption).toMatch(/^(?:[A-Z0-9]|etcd).{7,139}$/);
+  expect(caption.length, caption).toBeLessThanOrEqual(140);
+  expect(caption).not.toMatch(/undefined|null|NaN|\[object| {2}|\.$|[Tt]he the |\. the /);
+  const [kind] = game.namesOf(replay.moves.at(-1));
+  if (kind !== 'deliver' && kind !== 'duplicate') return;
+  expect(caption).not.toContain(' reaches ');
+  expect(caption).toMatch(/, (because|although|so|but) /);
+}
+
+test.each(rounds)(
+  '%s: each delivery is told as a decision with its reason, on the stored way and off it',
+  async (_, round) => {
+    const game = await loadedGame(round.system);
+    const way = round.truth?.kind === 'possible' ? round.truth.path : nearMissOf(game, round);
+    for (let length = 1; length <= way.length; length++) checkCaption(game, way.slice(0, length));
+    const wander = (choices: readonly number[]): void => {
+      const path: number[] = [];
+      let state = game.system.init();
+      for (const choice of choices) {
+        const moves = game.system.moves(state);
+        if (moves.length === 0) return;
+        path.push(choice % moves.length);
+        state = game.system.apply(state, moves[choice % moves.length]);
+        checkCaption(game, path);
+      }
+    };
+    fc.assert(fc.property(fc.array(fc.nat(99), { minLength: 20, maxLength: 20 }), wander), { seed: 1, numRuns: 5 });
+  },
+);

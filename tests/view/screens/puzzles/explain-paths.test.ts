@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import type { ProvenRound } from '#content/compiled.ts';
+import { explainedPaths } from '#view/screens/puzzles/explain-paths.ts';
+import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
+
+const [silence] = fixturePuzzle.rounds as [ProvenRound];
+const game = await loadedGame(silence.system);
+
+test('the player’s own path is explained alone if everything that was written holds for it', () => {
+  const { own, stored } = explainedPaths(game, silence, [0, 0, 1]);
+  expect(own.map(({ why }) => why)).toEqual([undefined, undefined, 'It stops listening.']);
+  expect(own.map(({ reached }) => reached)).toEqual([[], ['charged 1 time'], ['knows nothing']]);
+  expect(stored).toEqual([]);
+});
+
+test('another path of the same length shows its own moves, without reasons that belong to other positions', () => {
+  const { own, stored } = explainedPaths(game, silence, [0, 1, 0]);
+  expect(own.map(({ move }) => move)).toEqual([
+    'Customer pays 20',
+    'Customer’s request times out',
+    'Customer’s request to pay 20 (try 1) reaches Shop',
+  ]);
+  expect(own.map(({ why }) => why)).toEqual([undefined, undefined, undefined]);
+  expect(own.at(-1)?.reached).toEqual(['charged 1 time']);
+  expect(stored.at(-1)).toMatchObject({ move: 'Customer’s request times out', why: 'It stops listening.' });
+});
+
+test('if the player took longer or made no moves, only the shortest path is explained', () => {
+  for (const path of [[0, 0, 0, 0], []]) expect(explainedPaths(game, silence, path).own).toEqual([]);
+  expect(explainedPaths(game, silence, []).stored).toHaveLength(3);
+});

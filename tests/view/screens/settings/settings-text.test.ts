@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { byteWords } from '#view/screens/settings/format-bytes.ts';
+import { mistakeReport } from '#view/features/cards/mistake-report.ts';
+
+test('a number of bytes has at most three digits and a unit', () => {
+  expect([0, 640, 999, 1000, 1_234_567, 9_960_000, 999_600, 48_000_000_000].map(byteWords)).toEqual([
+    '0 bytes',
+    '640 bytes',
+    '999 bytes',
+    '1.0 KB',
+    '1.2 MB',
+    '10 MB',
+    '1.0 MB',
+    '48 GB',
+  ]);
+});
+
+test('the report of a mistake contains the place and the version', () => {
+  const text = mistakeReport({
+    place: ' Slow or dead ',
+    words: 'A word is missing.\n',
+    build: 'c0ffee00',
+    origin: 'https://example.org',
+  });
+  expect(text).toBe(
+    'A mistake in Quorum\n\nWhere: Slow or dead\nVersion: c0ffee00, at https://example.org\n\nA word is missing.\n',
+  );
+  expect(mistakeReport({ place: '', words: 'x', build: 'b', origin: 'o' })).toMatch(/Where: not said/);
+});

@@ -1,0 +1,102 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { ambiguityWords, numberText, numberTyped } from '#view/ui/controls/number-input.ts';
+
+test.each([
+  ['3', 3],
+  [' 0.5 ', 0.5],
+  ['0,5', 0.5],
+  ['-2', -2],
+  ['\u22122', -2],
+  ['.25', 0.25],
+  ['1,000', 1000],
+  ['12,345.5', 12345.5],
+  ['1 000 000', 1_000_000],
+  ['2e3', 2000],
+])('%j is read as the number %d', (typed, value) => {
+  expect(numberTyped(typed, { locale: 'en' })).toBe(value);
+});
+
+test.each(['', 'three', '1.2.3', '--1', '5 ms', '1,2,3', 'Infinity'])('%j is not a number', (typed) => {
+  expect(numberTyped(typed)).toBeUndefined();
+});
+
+test.each([
+  '１８００',
+  '١٨٠٠',
+  '۱۸۰۰',
+  '१८००',
+  '๑๘๐๐',
+  '1’800',
+  '1\u202f800',
+  '١٬٨٠٠',
+  '1.800,0',
+  '1,800.0',
+  '１，８００．０',
+  '\u200e1800',
+  '1800 ms',
+  '1800MS',
+  '1800 milliseconds',
+])('%j is 1800 ms in every locale', (typed) => {
+  for (const locale of ['en', 'de', 'fr', 'ar-EG']) expect(numberTyped(typed, { unit: 'ms', locale })).toBe(1800);
+});
+
+test.each([
+  ['1 member', 'members', 1],
+  ['1 search', 'searches', 1],
+  ['index 7', 'index', 7],
+  ['30s', 'seconds', 30],
+  ['30 s', 'ms', undefined],
+  ['30 ms', 'seconds', undefined],
+  ['ms', 'ms', undefined],
+  ['١٫٥٠٠', '', 1.5],
+  ['1.000.000', '', 1_000_000],
+  ['12,34,567', '', 1_234_567],
+  ['0.125', '', 0.125],
+  ['1e999', '', undefined],
+])('%j with the unit %j is %j', (typed, unit, value) => {
+  for (const locale of ['en', 'de']) expect(numberTyped(typed, { unit, locale })).toBe(value);
+});
+
+test.each([
+  ['2.000', 'de', 2000, 'Read as 2000. If you mean 2 with decimals, write 2,000.'],
+  ['2,000', 'de', 2, 'Read as 2 with decimals. If you mean 2000, leave out the comma.'],
+  ['2.000', 'en', 2, 'Read as 2 with decimals. If you mean 2000, leave out the point.'],
+  ['2,000', 'en', 2000, 'Read as 2000. If you mean 2 with decimals, write 2.000.'],
+  ['2,5', 'en', 2.5, undefined],
+])('%j in the locale %s is %d, and the field says %j', (typed, locale, value, words) => {
+  expect(numberTyped(typed, { locale })).toBe(value);
+  expect(ambiguityWords(typed, { locale })).toBe(words);
+});
+
+test('a number is read back from the way that any of these locales writes it, and from its own text', () => {
+  const locales = fc.constantFrom(
+    'en',
+    'de',
+    'de-CH',
+    'fr',
+    'sv',
+    'pt-BR',
+    'ru',
+    'hi',
+    'mr',
+    'bn',
+    'ar-EG',
+    'fa',
+    'he',
+    'my',
+  );
+  const thousandths = fc.oneof(
+    fc.integer({ min: -9999, max: 9999 }),
+    fc.integer(),
+    fc.nat(99_999).map((whole) => whole * 1000),
+  );
+  fc.assert(
+    fc.property(locales, thousandths, (locale, count) => {
+      const value = count / 1000;
+      expect(numberTyped(value.toLocaleString(locale), { locale })).toBe(value);
+      expect(numberTyped(numberText(value), { locale })).toBe(value);
+    }),
+    { numRuns: 500 },
+  );
+});
